@@ -411,7 +411,7 @@ let package = Package(
     program(
       "lab",
       [
-        "ArgumentParser", "Builds", "Charts", "Checkers", "Cluster", "CourseFolder", "Curriculum",
+        "ArgumentParser", "Builds", "Charts", "Checkers", "Cluster", "CourseFolder", "Curriculum", "Diagnosis",
         "Decisions", "Distribution", "Exports", "GradePolicy", "GradebookDatabase", "Grader", "Histories",
         "Intake", "Interviews", "Kafka", "Languages", "Localization", "ModelChecker", "Platform",
         "ProgressDatabase", "Projects", "Rosters", "Runner", "SQLiteSupport", "Settings", "SharedRecords",

@@ -25,28 +25,41 @@ package struct EventLines {
 
   /// A time, right-aligned, as the lines of a listing begin.
   package static func time(_ microseconds: Int, width: Int = 11) -> String {
-    let text = "\(microseconds / 1_000).\(microseconds / 100 % 10) ms"
+    let text = tenths(of: microseconds) + " ms"
     return String(repeating: " ", count: max(0, width - text.count)) + text + "  "
   }
 
-  func lines(of event: RunPicture.Event, _ detail: Detail, hasEndedProgram: Bool = false) -> [StoryLine] {
+  /// Milliseconds with one decimal.
+  static func tenths(of microseconds: Int) -> String { "\(microseconds / 1_000).\(microseconds / 100 % 10)" }
+
+  /// What happened, without what came of it.
+  func heading(of event: RunPicture.Event) -> [StoryLine] {
+    var event = event
+    event.meaning = nil
+    return headline(of: event, end: "", atMost: 1, nil) + (event.isInterrupted == true ? notes(of: event, atMost: 1) : [])
+  }
+
+  func lines(of event: RunPicture.Event, _ detail: Detail) -> [StoryLine] {
+    let hasEndedProgram = picture.facts.endsInHandler && event.id == picture.violation.failingEvent
     let effects = EffectList(of: event, in: picture)
-    let broken = event.id == picture.violation.wrongStep ? picture.violation.brokenStep : nil
+    let isMarked = event.id == picture.violation.wrongStep
     let listsEffects = detail != .brief && !effects.isEmpty
     var end: Text = listsEffects ? "" : outcome(of: event, effects)
     if hasEndedProgram { end = " ✘" }
-    if broken != nil { end += " ◀" }
+    if isMarked { end += " ◀" }
+    let colour: Screen.Colour? = event.runsHandler || event.kind == .continued ? nil : .yellow
     var lines = headline(
-      of: event, end: end, atMost: max(1, detail.rawValue), hasEndedProgram || broken != nil ? .red : nil)
+      of: event, end: end, atMost: max(1, detail.rawValue), hasEndedProgram || isMarked ? .red : colour)
     let headlineEnd = lines.count - 1
     if detail != .brief {
       lines += prints(of: event, atMost: detail.rawValue) + changes(of: event, atMost: detail.rawValue)
       if listsEffects { add(effects, to: &lines, headlineEnd: headlineEnd, atMost: detail.rawValue) }
     }
-    let notes = event.notes.prefix(max(1, detail.rawValue))
-    lines += notes.flatMap { indented("! \($0)", atMost: 3, .yellow) }
-    guard let broken else { return lines }
-    return lines + indented("◀ \(broken.seen) \(broken.rule)", atMost: 4, .red)
+    return lines + notes(of: event, atMost: max(1, detail.rawValue))
+  }
+
+  private func notes(of event: RunPicture.Event, atMost count: Int) -> [StoryLine] {
+    event.notes.prefix(count).flatMap { indented("! \($0)", atMost: 3, .yellow) }
   }
 
   private func headline(of event: RunPicture.Event, end: Text, atMost count: Int, _ colour: Screen.Colour?)
@@ -57,8 +70,9 @@ package struct EventLines {
       if event.kind == .receive, let message = event.message.map({ picture.messages[$0] }) {
         let shown = picture.text(of: message, describedAs: event.content, columns: messageColumns)
         event.words = "n\(event.node) receives \(shown) from n\(message.from)"
+        if message.arrivals.first != event.id { event.words = "\(event.words), a duplicate" }
       }
-      return Text(verbatim: Self.time(event.timeMicroseconds, width: 0))
+      return Text(verbatim: "  #\(event.number) " + Self.time(event.timeMicroseconds, width: 0))
         + (event.story + end).mappingValues(FieldSummary.abbreviated)
     }
     let width = text(messageColumns: 0).localized.displayColumns
@@ -104,12 +118,18 @@ package struct EventLines {
 
   /// What a handler did in a few words, where nothing else on its line says so.
   private func outcome(of event: RunPicture.Event, _ effects: EffectList) -> Text {
-    guard event.runsHandler, event.kind != .start, event.isInterrupted != true,
-      picture.facts.faultyNodes?.contains(event.node) != true
-    else { return "" }
-    if let reply = effects.reply { return " → \(reply)" }
-    guard event.meaning?.consequences.isEmpty != false else { return "" }
-    if !effects.sentKinds.isEmpty { return " → sends \(effects.sentKinds.joined(separator: ", "))" }
+    guard event.runsHandler, picture.facts.faultyNodes?.contains(event.node) != true else { return "" }
+    let hasConsequences = event.meaning?.consequences.isEmpty == false
+    let isOrdinary = event.kind != .start && event.isInterrupted != true
+    var parts: [Text] = []
+    if isOrdinary, let reply = effects.reply {
+      parts = [reply]
+    } else if !hasConsequences, picture.violation.cited?.contains(event.id) == true {
+      parts = effects.outputs
+    }
+    parts += effects.sends(onlyWithFaults: hasConsequences || !parts.isEmpty || !isOrdinary).map { [$0] } ?? []
+    if !parts.isEmpty { return (hasConsequences ? "; " : " → ") + parts.joined(by: "; ") }
+    guard isOrdinary, !hasConsequences else { return "" }
     let isIgnored = effects.isEmpty && event.isInspected == true && event.fieldChanges.isEmpty
     return isIgnored ? " → does nothing" : ""
   }

@@ -14,7 +14,7 @@ public struct FailureStory: Sendable {
   /// The limit of the long form, which `lab replay` shows.
   private static let maxReplayedLines: Int = 90
   /// With the commands, the points and the next step, the verdict is within the last 20 lines.
-  private static let maxVerdictLines: Int = 15
+  private static let maxVerdictLines: Int = 14
 
   public var scenario: String
   public var outcome: Outcome
@@ -30,6 +30,8 @@ public struct FailureStory: Sendable {
   public var size: RunSize?
   /// Whether `lab replay` tells it, and names what else one may look at.
   public var isReplayed = false
+  /// Whether it is the original run of a failure that has a shrunk one.
+  package var isWhole: Bool = false
   /// Whether there is a run to set it beside that keeps the promise: the same but for a fault.
   public var isComparable = false
   /// The sizes of the run before and after it was shrunk.
@@ -71,48 +73,67 @@ public struct FailureStory: Sendable {
 
   /// The screen, and the events of the picture that it shows.
   package func layout(columns: Int) -> (lines: [StoryLine], events: Set<Int>) {
-    let foot = verdict(columns: columns) + commands
+    let foot = verdict(columns: columns) + markedStep(columns: columns) + commands
     guard outcome != .notImplemented else { return (foot, []) }
-    let head = introduction(columns: columns)
-    let room = max(1, (isReplayed ? Self.maxReplayedLines : maxLines) - head.count - foot.count - 1)
-    let (body, events) = body(columns: columns, atMost: room)
-    return (head + body + (body.isEmpty ? [] : [StoryLine()]) + foot, events)
+    let headCount = introduction(columns: columns, skipsEvents: picture != nil).count
+    let room = max(1, (isReplayed ? Self.maxReplayedLines : maxLines) - headCount - foot.count - 1)
+    let (body, timeline) = body(columns: columns, atMost: room)
+    let head = introduction(columns: columns, skipsEvents: timeline?.skipsEvents == true)
+    return (head + body + (body.isEmpty ? [] : [StoryLine()]) + foot, timeline?.events ?? [])
   }
 
   // MARK: What led there
 
-  private func body(columns: Int, atMost limit: Int) -> (lines: [StoryLine], events: Set<Int>) {
+  private func body(columns: Int, atMost limit: Int) -> (lines: [StoryLine], timeline: Timeline?) {
     if let parting, let sides = SideBySide(columns: columns) {
-      return (PartingRuns(parting: parting, sides: sides, columns: columns).lines(atMost: limit), [])
+      return (PartingRuns(parting: parting, sides: sides, columns: columns).lines(atMost: limit), nil)
     }
-    guard let picture, outcome != .nonDeterministic else { return ([], []) }
-    guard outcome == .failed || outcome == .notExercised else {
-      let last = LastHandler(picture)
-      return (last?.lines(columns: columns, atMost: limit) ?? [], Set(last?.events.map(\.id) ?? []))
+    guard let picture, outcome != .nonDeterministic else { return ([], nil) }
+    let last = outcome == .failed || outcome == .notExercised ? nil : LastHandler(picture)
+    func state(atMost limit: Int) -> [StoryLine] {
+      last?.state(columns: columns, atMost: limit)
+        ?? FinalState(picture: picture, columns: columns, isLong: isReplayed).lines(atMost: limit)
     }
-    let state = FinalState(picture: picture, columns: columns, isLong: isReplayed).lines(
-      atMost: limit * 4 / 9)
-    let timeline = Timeline(picture, columns: columns, atMost: limit - state.count, isLong: isReplayed)
-    return (timeline.lines + state, timeline.events)
+    let usual = state(atMost: limit * 4 / 9)
+    let timeline = Timeline(
+      picture, last?.priorities ?? Timeline.priorities(of: picture, isLong: isReplayed), columns: columns,
+      atMost: limit - usual.count, spare: usual.count)
+    let room = limit - timeline.lines.count
+    return (timeline.lines + (usual.count <= room ? usual : state(atMost: room)), timeline)
   }
 
   // MARK: What broke
 
+  /// The step rule that the marked step breaks. It stands here, so that it does not scroll away.
+  private func markedStep(columns: Int) -> [StoryLine] {
+    guard let event = picture?.violation.wrongStep, let broken = picture?.violation.brokenStep else { return [] }
+    return StoryLine.wrapped(
+      Text(verbatim: "◀ #\(event + 1): ") + "\(broken.seen) \(broken.rule)", columns: columns, indent: "  ", atMost: 4, .red)
+  }
+
+  /// What a run said that broke no requirement, and the values on the line that raised an exception.
+  private func report(columns: Int, atMost limit: Int) -> [StoryLine] {
+    var message = message
+    if let parting, SideBySide(columns: columns) != nil {
+      message = [parting.introduction, parting.advice].joined(by: "\n")
+    }
+    var values: [StoryLine] = []
+    if let row = picture?.events.last(where: \.runsHandler)?.raisingRow, row.values.contains(where: { !$0.isEmpty }),
+      let statement = picture?.statements?[row.statement]
+    {
+      var row = row
+      row.result = nil
+      values = StoryLine.wrapped(
+        "With its «values»: " + CodeListing.text(of: row, statement), columns: columns, indent: "    ", atMost: 4, .bold)
+    }
+    return ReportLines.lines(of: sources.locating(in: message.localized), afterCalls: values, columns: columns, atMost: limit)
+  }
+
   private func verdict(columns: Int) -> [StoryLine] {
-    let limit = isReplayed ? Self.maxReplayedLines / 2 : Self.maxVerdictLines
+    let limit = isReplayed ? Self.maxReplayedLines / 2 : Self.maxVerdictLines - markedStep(columns: columns).count
     guard let facts = picture?.facts, outcome == .failed else {
-      var message = message
-      if let parting, SideBySide(columns: columns) != nil {
-        message = [parting.introduction, parting.advice].joined(by: "\n")
-      }
-      var lines = sources.locating(in: message.localized).split(separator: "\n").flatMap {
-        StoryLine.wrapped(Text(verbatim: $0), columns: columns, indent: "    ", atMost: 8)
-      }
-      // A traceback has its innermost call at one end, which depends on the language.
-      if lines.count >= limit {
-        lines = lines.prefix(limit / 2) + [StoryLine("  …")] + lines.suffix(limit - limit / 2 - 2)
-      }
-      return [StoryLine("\(scenario) \(outcome.text(isAuthorsMistake: isAuthorsMistake))", .red)] + lines
+      return [StoryLine("\(scenario) \(outcome.text(isAuthorsMistake: isAuthorsMistake))", .red)]
+        + report(columns: columns, atMost: limit - 1)
     }
     let heading: Text = "\(scenario) \(outcome.words): \(facts.headline)"
     let cited: Text = heading + (facts.section.map { " (\($0))" } ?? "")
@@ -127,12 +148,12 @@ public struct FailureStory: Sendable {
       end += StoryLine.wrapped(text, columns: columns, indent: "  ", atMost: 5, .bold)
     }
     return title
-      + StoryLine.wrapped(facts.evidence, columns: columns, atMost: limit - title.count - end.count) + end
+      + StoryLine.wrapped(facts.evidence, columns: columns, atMost: max(4, limit - title.count - end.count)) + end
   }
 
   // MARK: Which run it is, and what next
 
-  private func introduction(columns: Int) -> [StoryLine] {
+  private func introduction(columns: Int, skipsEvents: Bool) -> [StoryLine] {
     var parts: [Text] = []
     if let share, share.failed > 0, share.run > 1 {
       parts.append("\(share.failed) of \(share.run) seeds fail")
@@ -153,6 +174,7 @@ public struct FailureStory: Sendable {
     if let given = picture?.facts.givenNodes {
       parts.append("provided: \(given.enumerated().map { "n\($0 + 1) \($1)" }.joined(separator: ", "))")
     }
+    if skipsEvents { parts.append("⋮ = events skipped") }
     return StoryLine.wrapped(parts.joined(by: "; "), columns: columns, indent: "  ", atMost: 3, .grey)
   }
 
@@ -165,7 +187,9 @@ public struct FailureStory: Sendable {
     guard outcome != .notImplemented else { return [] }
     var lines: [StoryLine] = []
     if let again { lines.append(StoryLine("again:  \(again)")) }
-    if let failure, again == nil { lines += looks(failure) }
+    let replay = failure.map { ReplayCommands(failure: $0, isWhole: isWhole) }
+    if let replay, let question = question(replay) { lines.append(StoryLine(question)) }
+    if let replay, again == nil { lines += otherViews(replay) }
     if let pictureFile { lines.append(StoryLine("see:    \(pictureFile), in a browser")) }
     if let historyFile {
       lines.append(StoryLine("check:  lab check-history --model kv \(historyFile)"))
@@ -173,13 +197,24 @@ public struct FailureStory: Sendable {
     return lines
   }
 
-  private func looks(_ failure: Int64) -> [StoryLine] {
-    let walk = StoryLine("walk:   lab replay \(failure) --step")
+  /// The history of the data that the failure is about, or else the handler that the screen points at.
+  private func question(_ replay: ReplayCommands) -> Text? {
+    guard let picture, outcome != .nonDeterministic else { return nil }
+    let isMarked = picture.violation.wrongStep != nil || picture.violation.timerStop != nil
+    if !isMarked, let field = picture.facts.blamedNodes?.first.flatMap(picture.subjectField) {
+      return "field:  \(replay.field(field)), for its history"
+    }
+    let event = (picture.requiredEvents + (picture.ranking ?? [])).map { picture.events[$0] }.first {
+      $0.runsHandler && picture.isHandledByStudent($0)
+    }
+    return event.map { "look:   \(replay.at($0.number)), for that handler" }
+  }
+
+  private func otherViews(_ replay: ReplayCommands) -> [StoryLine] {
+    let walk = StoryLine("walk:   \(replay.start) --step")
     guard isReplayed, outcome == .failed else { return [walk] }
     // The nearest run that does not fail is the same but for a fault.
-    let compare = StoryLine(
-      "why:    lab replay \(failure) --compare, beside the nearest run that does not fail")
-    return (isComparable ? [compare] : [])
-      + [walk, StoryLine("stop:   lab replay \(failure) --debug, in a debugger")]
+    let compare = StoryLine("why:    \(replay.start) --compare, beside the nearest run that does not fail")
+    return (isComparable ? [compare] : []) + [walk, StoryLine("stop:   \(replay.start) --debug, in a debugger")]
   }
 }

@@ -11,7 +11,10 @@ struct RepeatedRound {
 
   func lines(columns: Int, atMost limit: Int) -> [StoryLine] {
     let deadline = stop.deadlineMilliseconds
-    let own = stop.round.filter { !$0.nodes.allSatisfy(facts.isGiven) && $0.trigger != .request }
+    let own = stop.round.filter { repetition in
+      let hasRepeated = repetition.count > repetition.nodes.count
+      return hasRepeated && !repetition.nodes.allSatisfy(facts.isGiven) && repetition.trigger != .request
+    }
     // Idle ticks say nothing, and neither do the answers of provided nodes.
     let telling = own.filter { step in
       guard step.sends.isEmpty else { return true }
@@ -24,6 +27,7 @@ struct RepeatedRound {
     let steps = (telling.isEmpty ? own : telling).grouped { "\($0.trigger) \($0.label) \($0.sends)" }.map(
       Self.text)
     guard !steps.isEmpty else {
+      guard stop.round.allSatisfy({ $0.sends.isEmpty || $0.nodes.allSatisfy(facts.isGiven) }) else { return [] }
       return [
         .row("Your nodes do nothing more until the deadline at \(deadline) ms.", nil, columns: columns, .bold)
       ]

@@ -1,7 +1,7 @@
 import Platform
 import Runner
 
-/// Looks for a shorter run that breaks the same property as a failing one.
+/// Looks for a shorter run that breaks the same property as a failing one, or that traps or hangs like it.
 ///
 /// Every try is a run, so what it finds does fail. What broke decides what may be left out: a property that must always
 /// hold is broken in any run, but one that a scenario requires after certain faults is broken only in a run that has them.
@@ -13,9 +13,16 @@ public struct Shrinker: Sendable {
   public let effort: Effort
   /// Whether Ctrl-C ends the search with the best run so far, instead of ending `lab`.
   public var defersInterrupt: Bool = false
+  /// How the run ends.
+  private let outcome: Outcome
 
-  public init(_ runner: SuiteRunner, _ scenario: Scenario, seed: UInt64, effort: Effort) {
-    self.runner = runner
+  /// Creates a shrinker for a run that ends with this outcome.
+  public init(
+    _ runner: SuiteRunner, _ scenario: Scenario, seed: UInt64, effort: Effort, outcome: Outcome = .failed
+  ) {
+    // Only unoptimised code says exactly where it traps.
+    self.runner = outcome == .crashed ? runner.unoptimised : runner
+    self.outcome = outcome
     self.scenario = scenario
     self.seed = seed
     self.effort = effort
@@ -25,7 +32,7 @@ public struct Shrinker: Sendable {
   ///
   /// - Parameter start: An earlier result to continue from.
   public func shrink(from start: Alterations = .none) -> ShrunkRun? {
-    guard effort.events > 0 else { return nil }
+    guard effort.events > 0, outcome.isShrinkable else { return nil }
     let tries = Tries(self)
     let work = { search(from: start, tries) }
     guard let (first, best) = defersInterrupt ? Interrupt.deferring(work) : work() else { return nil }
@@ -39,7 +46,9 @@ public struct Shrinker: Sendable {
   /// The run that it starts from, and the best alterations; nil if that run cannot be shrunk.
   private func search(from start: Alterations, _ tries: Tries) -> (SuiteRunner.SeedResult, Alterations)? {
     let first = tries.run(start, recording: .traceWithSources)
-    guard first.outcome == .failed, first.property != nil else { return nil }
+    guard first.outcome == outcome, outcome == .failed ? first.property != nil : first.endedInHandler else {
+      return nil
+    }
     let search = Search(
       tries, from: Candidate(start.withFullWait, tries.run(start.withFullWait, recording: .trace)))
     search.run(isContinued: start != .none)
@@ -48,7 +57,7 @@ public struct Shrinker: Sendable {
 
   /// An earlier shrunk run of this seed, if it still fails with the same message. An edit then does not change the screen.
   public func reuse(_ record: ShrunkRecord) -> ShrunkRun? {
-    guard effort.events > 0 else { return nil }
+    guard effort.events > 0, outcome.isShrinkable else { return nil }
     let tries = Tries(self)
     let first = tries.run(.none, recording: .trace)
     let run = finish(record.alterations.withFullWait, tries, first, from: .none) { _ in
@@ -62,12 +71,18 @@ public struct Shrinker: Sendable {
     _ alterations: Alterations, _ tries: Tries, _ first: SuiteRunner.SeedResult, from start: Alterations,
     isUnfinished: (SuiteRunner.SeedResult) -> Bool
   ) -> ShrunkRun? {
-    let last = tries.run(alterations, recording: .traceWithSources)
+    // The replay finds the handler in which a program ends, and gives it its full time.
+    let last =
+      outcome.isEndOfProgram
+      ? runner.replay(scenario, seed: seed, recorded: outcome, alterations: alterations)
+      : tries.run(alterations, recording: .traceWithSources)
     guard last.failsLike(first) else { return nil }
     return ShrunkRun(
       scenario: scenario.id, alterations: alterations, result: last, before: size(first, start),
       after: size(last, alterations), work: tries.work, isUnfinished: isUnfinished(last))
   }
+
+  func makePool(worker: Int) -> ProcessPool { runner.makePool(worker: worker, shrinking: outcome) }
 
   private func size(_ result: SuiteRunner.SeedResult, _ alterations: Alterations) -> RunSize {
     RunSize(
@@ -92,9 +107,10 @@ public struct ShrunkRun: Sendable {
 }
 
 extension SuiteRunner.SeedResult {
-  /// Whether this run breaks the same property as another, and no less clearly.
+  /// Whether this run breaks the same property as another, and no less clearly, or traps on the same line.
   func failsLike(_ other: Self) -> Bool {
     outcome == other.outcome && violation?.requirement == other.violation?.requirement
+      && trapLocation == other.trapLocation && endedInHandler == other.endedInHandler
       && (isUnconditional || !other.isUnconditional)
   }
 }

@@ -23,7 +23,7 @@ final class Tries: @unchecked Sendable {
 
   init(_ shrinker: Shrinker) {
     self.shrinker = shrinker
-    pools = (0..<max(1, shrinker.runner.workers)).map { shrinker.runner.makePool(worker: $0) }
+    pools = (0..<max(1, shrinker.runner.workers)).map(shrinker.makePool)
   }
 
   /// Whether the search must end.
@@ -37,7 +37,7 @@ final class Tries: @unchecked Sendable {
   func noteProgress() { workAtLastProgress = work }
 
   /// Replaces the running programs.
-  func restart() { pools = pools.indices.map { shrinker.runner.makePool(worker: $0) } }
+  func restart() { pools = pools.indices.map(shrinker.makePool) }
 
   /// Runs one try that is not counted.
   func run(_ alterations: Alterations, recording: Recording, on pool: Int = 0) -> SuiteRunner.SeedResult {

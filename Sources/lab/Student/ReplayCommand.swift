@@ -2,6 +2,7 @@ import ArgumentParser
 import Builds
 import CourseFolder
 import Curriculum
+import Diagnosis
 import Foundation
 import Languages
 import Platform
@@ -25,15 +26,32 @@ struct ReplayCommand: ParsableCommand {
   @Flag(help: "Step through the run, event by event; ? lists the keys.") var step = false
   @Flag(help: "Show how to stop a debugger in the handler where the property was violated.")
   var debug = false
-  @Option(help: "With --debug: stop at this event, as --step counts them.") var at: Int?
+  @Option(
+    help: ArgumentHelp(
+      "Show this event's handler: its input, your lines that ran, its changes and its effects. With "
+        + "--step or --debug, stop there.", valueName: "event"))
+  var at: Int?
+  @Flag(help: "With --at: show every iteration and every call.") var unfold: Bool = false
+  @Option(
+    help: ArgumentHelp(
+      "List the events that changed a field, an element or a disk key, such as n2.log.3. Without a "
+        + "node, for all nodes.", valueName: "name"))
+  var field: String?
   @Option(help: "Also print this many of the run's last events, as they were recorded.") var events: Int?
 
   @Flag(help: "Show it beside the nearest passing run, which has one fault less.")
   var compare = false
 
   func validate() throws {
-    if at != nil, !debug {
-      throw ValidationError(translating: "--at needs --debug: it sets where the debugger stops")
+    if let field, FieldQuery(field) == nil {
+      throw ValidationError(translating: "--field takes a field's name, such as n2.log, not \"\(Screen.harmless(field))\"")
+    }
+    if field != nil, at != nil || step || debug || compare {
+      throw ValidationError(translating: "--field cannot be used with --at, --step, --debug or --compare")
+    }
+    if at != nil, compare { throw ValidationError(translating: "--at cannot be used with --compare") }
+    if unfold, at == nil || step || debug {
+      throw ValidationError(translating: "--unfold needs --at, without --step or --debug")
     }
     if [step, debug, compare].count(where: { $0 }) > 1 {
       throw ValidationError(translating: "use only one of --step, --debug and --compare")
@@ -54,10 +72,17 @@ struct ReplayCommand: ParsableCommand {
     try Lab.prepareToRun(suite, in: course)
     course.warnIfInCopy(of: suite, from: Lab.currentFolder)
     let failure = try RecordedFailure(record, in: suite, isWhole: whole)
-    let replay = Replay(step: step, debug: debug, at: at, events: events, compare: compare)
-    let result = try replay.run(failure, in: course)
+    let result = try Replay(view, events: events).run(failure, in: course)
     if Interrupt.isDeferred { throw ExitCodes.interrupted }
     if result.outcome != .passed { throw ExitCode(1) }
+  }
+
+  private var view: Replay.View {
+    if step { return .steps(from: at) }
+    if debug { return .debugger(event: at) }
+    if compare { return .comparison }
+    if let at { return .handler(event: at, isUnfolded: unfold) }
+    return field.flatMap(FieldQuery.init).map { .field($0) } ?? .story
   }
 
   private func suite(named name: String, in course: Course) throws -> Suite {

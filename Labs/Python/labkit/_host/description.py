@@ -17,6 +17,13 @@ _MAX_CACHED = 20_000
 _cached: dict[int, tuple[object, bytes]] = {}
 
 
+def shown_object(node: object) -> object:
+    """The student's object in one of labkit's nodes, or else the node."""
+    name = getattr(node, "_shown_attribute", None)
+    inner = getattr(node, name) if name else node
+    return inner if is_plain_class(type(inner)) else node
+
+
 def describe_node(node: object) -> bytes:
     """A node's attributes, even if it has a `__str__`."""
     fields, parents = attributes(node), [id(node)]
@@ -77,7 +84,7 @@ def _describe(value: Any, parents: tuple[int, ...]) -> bytes:
         pairs = [describe(part, parents) for pair in value.items() for part in pair]
         return _group(_DICTIONARY, "{", pairs, "}")
     if isinstance(value, tuple) and hasattr(value, "_asdict"):
-        return _text(str(value)) if _has_text(kind) else _record(value, value._asdict(), parents)
+        return _text(str(value)) if has_text(kind) else _record(value, value._asdict(), parents)
     if isinstance(value, tuple):
         elements = [describe(element, parents) for element in value]
         return _group(_LIST, "(", elements, ",)" if len(value) == 1 else ")")
@@ -90,7 +97,7 @@ def _describe(value: Any, parents: tuple[int, ...]) -> bytes:
     if hasattr(kind, "_screen_text"):
         # A short form of one of labkit's classes, whose `str` programs may depend on.
         return _text(value._screen_text())
-    if isinstance(value, (int, float, range)) or _has_text(kind):
+    if isinstance(value, (int, float, range)) or has_text(kind):
         return _text(str(value))
     if is_plain_class(kind) and kind.__module__ != "logging":
         return _record(value, attributes(value), parents)
@@ -99,7 +106,8 @@ def _describe(value: Any, parents: tuple[int, ...]) -> bytes:
 
 
 @cache
-def _has_text(kind: type) -> bool:
+def has_text(kind: type) -> bool:
+    """Whether a class has a `__str__` of its own."""
     return any("__str__" in vars(base) for base in kind.__mro__[:-1])
 
 

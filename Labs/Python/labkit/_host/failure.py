@@ -16,7 +16,8 @@ _MAX_TEXT = 1000
 _MAX_CODE = 160
 
 
-def _send(frame: bytes) -> None:
+def send(frame: bytes) -> None:
+    """Sends `lab` a frame at once."""
     data = len(frame).to_bytes(4, "little") + frame
     while data:
         data = data[os.write(_TO_LAB, data) :]
@@ -45,7 +46,7 @@ def report(error: BaseException) -> NoReturn:
             lines = [_sources.Line(str(error), error.path, 1)]
         if isinstance(error, NotImplementedError) and lines:
             task = str(error)[:_MAX_TEXT] or lines[0].function
-            _send(_NOT_IMPLEMENTED + _line(lines[0]._replace(function=task)))
+            send(_NOT_IMPLEMENTED + _line(lines[0]._replace(function=task)))
         else:
             _send_exception(error, lines)
     finally:
@@ -55,7 +56,7 @@ def report(error: BaseException) -> NoReturn:
 def _send_exception(error: BaseException, lines: list[_sources.Line]) -> None:
     if isinstance(error, _errors.NodeError):
         arguments = [_wire.text(argument) for argument in error.arguments]
-        _send(
+        send(
             _REASON
             + _wire.text(error.template)
             + _wire.unsigned(len(arguments))
@@ -63,4 +64,4 @@ def _send_exception(error: BaseException, lines: list[_sources.Line]) -> None:
         )
     summary = _summary(error)[:_MAX_TEXT]
     calls = [*map(_line, lines), *(_wire.text(_sources.code(line)[:_MAX_CODE]) for line in lines)]
-    _send(_EXCEPTION + _wire.text(summary) + _wire.unsigned(len(lines)) + b"".join(calls))
+    send(_EXCEPTION + _wire.text(summary) + _wire.unsigned(len(lines)) + b"".join(calls))

@@ -126,6 +126,10 @@ def main(manifest: Manifest) -> None:
         from labkit._host import zygote
 
         zygote.serve()
+    if "LAB_LINES" in os.environ:
+        from labkit._host.lines.host import RecordingHost
+
+        engine.connect(RecordingHost(manifest, *map(int, os.environ["LAB_LINES"].split())).answer)
     # A live cluster reads prints from a pipe, where the engine's buffer would hold them back.
     if stat.S_ISFIFO(os.fstat(1).st_mode):
         sys.stdout = sys.stderr

@@ -19,17 +19,12 @@ extension ExerciseDescriptions: WeekExplainer {
     run.violation.cited = (run.violation.cited ?? []) + provided
     guard !run.events.isEmpty, let key = run.facts.subjects?.first?.name else { return }
     let end = RunEnd(run)
-    let causes = end.likelyCauses(about: key)
-    if !causes.isEmpty {
-      // The verdict says what the clients asked, so their requests make room.
-      run.violation.cited = (run.violation.cited ?? []).filter { run.events[$0].kind != .request } + causes
-    }
     let writes = end.handlers.map { KeyWrite(of: key, in: $0.id, changes: run.subjectChanges(of: $0)) }
     // The last copy may have been deleted anywhere, but a wrong value comes from the node's own state.
     let own = writes.filter { run.events[$0.event].node == end.suspects.first }
     let loss = own.last(where: \.discardsValue) ?? writes.last(where: \.discardsValue)
     let move = own.last(where: \.movesValue) ?? writes.last(where: \.movesValue)
-    for event in causes + [loss, move].compactMap(\.?.event) {
+    for event in [loss, move].compactMap(\.?.event) {
       var meaning = EventMeaning()
       meaning.clues = [.subjectDecision, .annotation]
       run.events[event].meaning = meaning

@@ -19,6 +19,8 @@ package struct RecordedFailure {
   private let requirements: [String]
   /// Whether shrinking ran out of tries.
   let isShrinkingUnfinished: Bool
+  /// Whether the original run is asked for.
+  let isWhole: Bool
   /// Of the code that failed.
   let sourceDigest: String
   package var alterations: Alterations
@@ -35,6 +37,7 @@ package struct RecordedFailure {
     let hasWholeRun = week.stages.flatMap(\.scenarios).contains { $0.id == found.id }
     let shrunk = isWhole && hasWholeRun ? nil : try record.shrunk.map { try ShrunkRecord(text: $0) }
     number = record.id ?? 0
+    self.isWhole = isWhole
     suite = week
     scenario = found
     seed = record.seed

@@ -12,25 +12,30 @@ import WeekDiagrams
 
 /// One `lab replay`: runs a recorded failure again, and shows it in the way that was asked for.
 package struct Replay {
-  private let step: Bool
-  private let debug: Bool
-  private let at: Int?
-  private let events: Int?
-  private let compare: Bool
+  /// What is shown of the run. Events are given by their numbers.
+  package enum View: Equatable {
+    /// The long form of the failure screen.
+    case story
+    case handler(event: Int, isUnfolded: Bool)
+    case field(FieldQuery)
+    case steps(from: Int?)
+    /// How to stop a debugger at an event, or else where the run fails.
+    case debugger(event: Int?)
+    case comparison
+  }
 
-  /// The parameters are `lab replay`'s options of the same names.
-  package init(
-    step: Bool = false, debug: Bool = false, at: Int? = nil, events: Int? = nil, compare: Bool = false
-  ) {
-    self.step = step
-    self.debug = debug
-    self.at = at
+  private let view: View
+  private let events: Int?
+
+  /// - Parameter events: How many of the last events to print as they were recorded.
+  package init(_ view: View = .story, events: Int? = nil) {
+    self.view = view
     self.events = events
-    self.compare = compare
   }
 
   /// Builds the student's current code, and returns how the run ends with it.
   package func run(_ failure: RecordedFailure, in course: Course) throws -> SuiteRunner.SeedResult {
+    let debug = if case .debugger = view { true } else { false }
     // Only optimised code decides whether a handler is too slow.
     let isTimed = failure.outcome == .hung && !debug
     let program = try WeekBuild(failure.suite, in: course, isTimed ? .release : .debug).build()
@@ -52,7 +57,7 @@ package struct Replay {
         failure.scenario, seed: failure.seed, recorded: failure.outcome, alterations: .none)
     }
     // The other views refer to the events of the last screen, so they keep its run.
-    if !step, !debug, !compare, failure.isShrinkingUnfinished, failure.isRepeated(by: replayed),
+    if view == .story, failure.isShrinkingUnfinished, failure.isRepeated(by: replayed),
       let smaller = try shrinkFurther(failure, from: recorded, in: course, mode: runner.mode)
     {
       (failure.alterations, replayed) = (smaller.alterations, smaller.result)
@@ -61,37 +66,52 @@ package struct Replay {
     let hasPassed = replayed.outcome == .passed
     if hasPassed { Screen.say(failure.verdict(replayed)) }
     let mayHavePrinted = replayed.hasPrinted || isApart
-    if hasPassed, !mayHavePrinted, !step, !debug, !compare, events == nil { return replayed }
+    if hasPassed, !mayHavePrinted, view == .story, events == nil { return replayed }
     let result = runner.inspected(
-      replayed, of: failure.scenario, seed: failure.seed, alterations: failure.alterations)
+      replayed, of: failure.scenario, seed: failure.seed, alterations: failure.alterations,
+      lines: try recordedLines(of: replayed, failure))
     if !hasPassed { Screen.say(failure.verdict(result)) }
     let pictures = FailurePictures(course: course)
     let picture = try FailurePictures.picture(
       of: result, failure.scenario, in: failure.suite, seed: failure.seed, failure.alterations,
       Experiments(on: result, of: failure.scenario, seed: failure.seed, failure.alterations, runner: runner))
-    let page =
-      try result.outcome == .passed
-      ? nil : picture.map { try pictures.keep($0, result, failure.alterations, failure: failure.number) }
     try list(result, of: failure)
-    if step {
-      try walk(failure, runner, result, picture)
-    } else if compare {
-      try contrast(failure, runner, result, picture)
-    } else if debug {
+    let questions = ReplayQuestions(failure: failure, picture: picture)
+    switch view {
+    case .handler(let event, let isUnfolded): try questions.showHandler(at: event, isUnfolded: isUnfolded)
+    case .field(let query): try questions.showHistory(of: query)
+    case .steps(let start): try walk(failure, runner, result, picture, from: start.map(questions.event))
+    case .comparison: try contrast(failure, runner, result, picture)
+    case .debugger(let event):
       guard let picture else { throw UsageError("--debug: the run is too long to find a handler in") }
       let debugger = ReplayDebug(
         course: course, suite: failure.suite, scenario: failure.scenario, program: program,
         failure: failure.number)
-      for line in try debugger.prepare(result, picture, event: at) { Screen.say(line) }
-    } else {
+      for line in try debugger.prepare(result, picture, event: event.map(questions.event)) { Screen.say(line) }
+    case .story:
       let prints = picture.map(PrintListing.foldedLines) ?? []
       Screen.say(prints.isEmpty ? [] : [StoryLine()] + prints)
       guard result.outcome != .passed else { return result }
+      let page = try picture.map { try pictures.keep($0, result, failure.alterations, failure: failure.number) }
       let history = try pictures.keepHistory(of: result, failure.scenario, failure: failure.number)
       tell(
         failure, runner, result, picture, page, history, in: course)
     }
     return result
+  }
+
+  /// The handlers whose lines the view shows.
+  private func recordedLines(of run: SuiteRunner.SeedResult, _ failure: RecordedFailure) throws -> LineRecording? {
+    switch view {
+    case .story: return run.outcome == .passed ? nil : .latest
+    case .field, .steps: return .all
+    case .debugger, .comparison: return nil
+    case .handler(let event, _):
+      let facts = RunFacts(
+        suite: failure.suite, scenario: failure.scenario, seed: failure.seed, alterations: failure.alterations,
+        result: run)
+      return try RunPicture.ownHandler(atEvent: event, trace: run.trace, about: facts).map { .handler($0) }
+    }
   }
 
   private func shrinkFurther(
@@ -106,7 +126,7 @@ package struct Replay {
     let runner = SuiteRunner(program: tiers.unoptimised, baseSeed: failure.seed, mode: mode, tiers: tiers)
     let progress = ProgressLine()
     progress.begin("shrinking \(failure.scenario.id); Ctrl-C shows the best run so far")
-    var shrinker = Shrinker(runner, failure.scenario, seed: failure.seed, effort: .standard)
+    var shrinker = Shrinker(runner, failure.scenario, seed: failure.seed, effort: .standard, outcome: failure.outcome)
     shrinker.defersInterrupt = true
     let run = shrinker.shrink(from: start)
     progress.erase()
@@ -129,10 +149,10 @@ package struct Replay {
 
   private func walk(
     _ failure: RecordedFailure, _ runner: SuiteRunner, _ result: SuiteRunner.SeedResult,
-    _ picture: RunPicture?
+    _ picture: RunPicture?, from start: Int?
   ) throws {
     guard let picture else { throw UsageError("--step: the run is too long to step through") }
-    guard let walk = RunWalk(picture) else {
+    guard let walk = RunWalk(picture, at: start) else {
       throw UsageError("nothing happened in this run, so there is nothing to step through")
     }
     var steps = ReplayWalk(failure: failure, runner: runner, trace: result.trace, walk: walk)
@@ -183,6 +203,7 @@ package struct Replay {
     story.historyFile = history
     story.pictureFile = page
     story.isReplayed = true
+    story.isWhole = failure.isWhole
     story.sources = course.sourceLocator(of: failure.suite)
     // Nobody waits for long to be told of a command that he may not want.
     let search = NearestPass(

@@ -24,7 +24,7 @@ struct ReplayDebug {
 
   /// Writes the files, and returns what to type, a line each.
   ///
-  /// - Parameter event: where to stop, counted from 1 as `lab replay --step` counts; nil for where it broke.
+  /// - Parameter event: the id of the event to stop at; nil for where it broke.
   func prepare(_ result: SuiteRunner.SeedResult, _ picture: RunPicture, event: Int?) throws -> [Text] {
     guard let frames = result.framesSent else {
       throw UsageError(
@@ -33,7 +33,7 @@ struct ReplayDebug {
         single process. Use --step
         """)
     }
-    let stop = try handlerEvent(picture, event)
+    let stop = handlerEvent(picture, event)
     let handler = try stop.map { try picture.handlerNumber(ofEvent: $0.id, trace: result.trace) } ?? 0
     let run = RecordedRunFile(header: RecordedRunHeader(stopsBeforeHandler: handler), frames: frames)
     let folder = FailurePictures(course: course).folder
@@ -44,14 +44,11 @@ struct ReplayDebug {
     return lines(stop, handler, debugger)
   }
 
-  private func handlerEvent(_ picture: RunPicture, _ number: Int?) throws -> RunPicture.Event? {
-    if let number, !picture.events.indices.contains(number - 1) {
-      throw UsageError("--at: there is no event \(number); they are 1 to \(picture.events.count)")
-    }
+  private func handlerEvent(_ picture: RunPicture, _ id: Int?) -> RunPicture.Event? {
     let broken = picture.violation.event.flatMap { event in
       picture.events[...event].last(where: picture.isHandledByStudent)?.id
     }
-    guard let event = number.map({ $0 - 1 }) ?? broken else { return nil }
+    guard let event = id ?? broken else { return nil }
     return picture.handlerEvent(at: event).map { picture.events[$0] }
   }
 

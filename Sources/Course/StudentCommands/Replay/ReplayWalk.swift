@@ -38,7 +38,7 @@ struct ReplayWalk {
       return
     }
     Screen.note(
-      "n next · b back · d decisive · s+Enter state · l logs · ? all keys · q quit")
+      "n next · b back · c code · w field · s+Enter state · ? all keys · q quit")
     while true {
       guard let line = Self.line(from: keys) else { continue }
       guard perform(line, columns) else { return }
@@ -81,7 +81,7 @@ struct ReplayWalk {
       let replayed = runner.replay(
         failure.scenario, seed: failure.seed, recorded: failure.outcome, alterations: alterations)
       let result = runner.inspected(
-        replayed, of: failure.scenario, seed: failure.seed, alterations: alterations)
+        replayed, of: failure.scenario, seed: failure.seed, alterations: alterations, lines: .all)
       let facts = RunFacts(
         suite: failure.suite, scenario: failure.scenario, seed: failure.seed, alterations: alterations,
         result: result)
@@ -112,7 +112,7 @@ struct ReplayWalk {
     switch key {
     case " ", "\n", "\r": return "n"
     case "\u{4}": return "q"
-    case "s", "g", "x", "/":
+    case "s", "g", "x", "w", "/":
       let rest = words(after: key, from: keys)
       return key == "/" ? "/" + rest : "\(key) \(rest)"
     case "\u{1B}":

@@ -81,6 +81,6 @@ struct VisibleTestReplay {
     result.message = run.message
     result.violation = run.violation
     result.nodeCount = configuration.nodes
-    return Explanation(result, runner: runner, effort: .none)
+    return Explanation(result, runner: runner, effort: .none, lines: .latest)
   }
 }

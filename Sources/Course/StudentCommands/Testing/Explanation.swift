@@ -26,16 +26,17 @@ package struct Explanation {
   ///   - start: An earlier result of shrinking to continue from.
   ///   - earlier: The seed's shrunk run from before an edit, which is used if it still fails in the same way.
   ///   - defersInterrupt: Whether Ctrl-C ends only the shrinking.
+  ///   - lines: The handlers whose executed lines are recorded.
   package init?(
     _ result: ScenarioResult, runner: SuiteRunner, effort: Shrinker.Effort, from start: Alterations = .none,
-    reusing earlier: ShrunkRecord? = nil, defersInterrupt: Bool = false
+    reusing earlier: ShrunkRecord? = nil, defersInterrupt: Bool = false, lines: LineRecording? = nil
   ) {
     guard let seed = result.seedToShow,
       [.failed, .notExercised].contains(result.outcome) || result.outcome.isEndOfProgram
     else { return nil }
     let scenario = result.scenario
-    let isShrunk = result.outcome == .failed && scenario.isShrunk
-    var shrinker = Shrinker(runner, scenario, seed: seed, effort: isShrunk ? effort : .none)
+    var shrinker = Shrinker(
+      runner, scenario, seed: seed, effort: scenario.isShrunk ? effort : .none, outcome: result.outcome)
     shrinker.defersInterrupt = defersInterrupt
     shrunk = earlier.flatMap(shrinker.reuse) ?? shrinker.shrink(from: start)
     alterations = shrunk?.alterations ?? start
@@ -46,7 +47,7 @@ package struct Explanation {
     let found =
       shrunk?.result ?? runner.replay(scenario, seed: seed, recorded: result.outcome, alterations: start)
     guard found.outcome == result.outcome, !runner.isCancelled() else { return nil }
-    run = runner.inspected(found, of: scenario, seed: seed, alterations: alterations)
+    run = runner.inspected(found, of: scenario, seed: seed, alterations: alterations, lines: lines)
     experiments = Experiments(on: run, of: scenario, seed: seed, alterations, runner: runner)
     self.result = result
     self.seed = seed

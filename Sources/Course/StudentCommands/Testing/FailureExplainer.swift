@@ -60,7 +60,7 @@ struct FailureExplainer {
   /// Shrinks and inspects a failure, and records its shrunk run.
   private mutating func explanation(of result: ScenarioResult, effort: Shrinker.Effort) throws -> Explanation?
   {
-    let isShrunk = result.outcome == .failed && result.scenario.isShrunk && effort.events > 0
+    let isShrunk = result.outcome.isShrinkable && result.scenario.isShrunk && effort.events > 0
     screen.progress.begin(
       isShrunk
         ? "shrinking \(result.scenario.id); Ctrl-C shows the best run so far"
@@ -69,7 +69,8 @@ struct FailureExplainer {
     let isRepeated = run.baseSeed == nil && run.shrinkEffort == .standard
     let explanation = Explanation(
       result, runner: runner, effort: effort,
-      reusing: isRepeated ? recorder.earlierShrunkRuns[result.scenario.id] : nil, defersInterrupt: true)
+      reusing: isRepeated ? recorder.earlierShrunkRuns[result.scenario.id] : nil, defersInterrupt: true,
+      lines: .latest)
     Interrupt.stopHereIfPending()
     if let smaller = explanation?.shrunk {
       shrunk[result.scenario.id] = smaller

@@ -49,7 +49,8 @@ package struct LastFailure: Codable {
   init(_ story: FailureStory, of suite: Suite) {
     self.init(Text(verbatim: story.lines(columns: 80).map(\.text).joined(separator: "\n")), of: suite)
     scenario = story.scenario
-    guard let drawn = story.picture, drawn.events.count <= Self.maxDiagramEvents else { return }
+    // Other people see it, and they are not to see the student's code.
+    guard let drawn = story.picture?.withoutCode, drawn.events.count <= Self.maxDiagramEvents else { return }
     diagram = try? String(decoding: JSONEncoder(texts: .localized).encode(drawn), as: UTF8.self)
   }
 

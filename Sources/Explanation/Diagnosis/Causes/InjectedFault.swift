@@ -11,6 +11,10 @@ package struct InjectedFault {
   package var endMicroseconds: Int?
   /// Whether it happened at the end of `event`, and not before it.
   package var followsEvent: Bool = false
+  /// Whether `event` is the fault itself: a crash or a pause.
+  package var isEvent: Bool = false
+  /// Whether it is about messages whose sender's effects state it too.
+  package var isShownBySender: Bool = false
 }
 
 extension RunPicture {
@@ -29,9 +33,10 @@ extension RunPicture {
     }
     let lasting = spans.map { span in
       let text: Text = span.kind == .crashed ? "n\(span.node ?? 0) crashes" : span.story
+      let isEvent = [.crashed, .paused].contains(span.kind) && [.crash, .pause].contains(events[span.startEvent].kind)
       return InjectedFault(
         event: span.startEvent, microseconds: span.startMicroseconds, text: text,
-        endMicroseconds: span.endMicroseconds)
+        endMicroseconds: span.endMicroseconds, isEvent: isEvent)
     }
     return (lasting + messageFaults).sorted { ($0.microseconds, $0.event) < ($1.microseconds, $1.event) }
   }
@@ -85,6 +90,6 @@ extension RunPicture {
     return InjectedFault(
       event: event, microseconds: message.sentMicroseconds, text: text,
       endMicroseconds: arrival.map { events[$0].timeMicroseconds },
-      followsEvent: true)
+      followsEvent: true, isShownBySender: message.fate != .ordinary)
   }
 }

@@ -4,13 +4,15 @@ import Runner
 extension RunPicture {
   /// Marks the first step that breaks one of the week's step rules, and that concerns the failure.
   mutating func markBrokenStep(in trace: [UInt8]) throws {
-    guard facts.kind != nil else { return }
+    guard facts.kind != nil || facts.endsInHandler else { return }
+    // Nothing is known of what a handler that never returned would have done.
+    let end = lastRelevantEvent + (facts.endsInHandler ? 0 : 1)
     let run = try RunSteps(
       trace: trace, recordCount: facts.recordCount, program: facts.program, nodeCount: facts.nodeCount,
       requestBodies: facts.requestBodies
     )
     let broken = facts.descriptions.brokenSteps(in: run).filter { step in
-      (0..<lastRelevantEvent + 1).contains(step.event - eventsLeftOut)
+      (0..<max(0, end)).contains(step.event - eventsLeftOut)
         && step.concerns(requirement: facts.requirementId, kind: facts.kind, subjects: facts.subjects ?? [])
     }
     guard let first = broken.min(by: { $0.event < $1.event }) else { return }
@@ -18,7 +20,7 @@ extension RunPicture {
     violation.wrongStep = event.id
     violation.brokenStep = first
     violation.findings = [
-      "n\(event.node) breaks a rule at \(event.milliseconds) ms: \(first.seen) \(first.rule)"
+      "n\(event.node) breaks a rule in #\(event.number): \(first.seen) \(first.rule)"
     ]
   }
 }

@@ -67,6 +67,14 @@ extension RunPicture {
     return event.diskChanges.filter { $0.values.contains { mentionsSubject([], $0) } }
   }
 
+  /// The first subject, if a node has changed something that it stores under that name.
+  package func subjectField(on node: Int) -> FieldQuery? {
+    guard let subject = subjects.first, !subject.isNumber, let query = FieldQuery(node: node, keys: [subject.name])
+    else { return nil }
+    let isChanged = FieldHistory(of: query, in: self).entries.contains { events[$0.event].kind != .start }
+    return isChanged ? query : nil
+  }
+
   /// An event's changes of fields: those that concern a subject first, and counters and timeouts last.
   package func rankedChanges(of event: Event) -> [ValueChange] {
     let ofSubject = subjectChanges(of: event)

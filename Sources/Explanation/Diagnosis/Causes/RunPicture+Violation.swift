@@ -10,6 +10,13 @@ extension RunPicture {
 
   /// - Parameter trigger: The event in which a checker that watches the trace found the violation.
   mutating func findViolation(trigger: Int?) {
+    if facts.endsInHandler, let last = events.last(where: \.runsHandler) {
+      facts.concernedNodes = [last.node]
+      violation.lastEvents = [last.id]
+      violation.failingEvent = last.id
+      violation.event = last.id
+      return
+    }
     let matches = facts.witnesses.map { witness in events.filter(witness.isSeen).map(\.id) }
     // A time at which a node handles many events identifies none of them, unless the run ends there.
     let told = Set(
@@ -87,7 +94,7 @@ extension RunPicture {
   }
 
   /// The handler that sent an event's message or set its timer, then the cause of that one, and so on.
-  func causes(of event: Int) -> some Sequence<Int> {
+  package func causes(of event: Int) -> some Sequence<Int> {
     sequence(first: event) { id in
       let event = events[id]
       guard event.kind == .timer else { return event.continues ?? sender(of: id) }

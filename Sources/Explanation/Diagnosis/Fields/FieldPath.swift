@@ -40,7 +40,7 @@ package struct FieldPath: Hashable, Sendable {
   /// The names of its fields, which are equal for all elements of a collection.
   package var fieldNames: [String] { zip(keys, shapes).filter { $1 == .record }.map(\.0) }
   /// The keys of the outermost collection, or all if it is in none.
-  var container: [String] { Array(keys.prefix(shapes.prefix { $0 == .record }.count)) }
+  package var container: [String] { Array(keys.prefix(shapes.prefix { $0 == .record }.count)) }
   var isInCollection: Bool { shapes.contains { $0 != .record } }
   var isElement: Bool { shapes.last.map { $0 != .record } ?? false }
   var isSetMember: Bool { shapes.last == .set }

@@ -47,7 +47,7 @@ extension RunEnd {
       }
     let others = distinct.filter { $0.name == name && $0.end == timer.end && $0.node != node }.map(\.node)
     if !others.isEmpty { text += " (also on \(names(others)))" }
-    text += ". " + "The run passes if that timer keeps running."
+    text += ". " + "The run gets past this failure if that timer keeps running."
     return (text, timer.event)
   }
 

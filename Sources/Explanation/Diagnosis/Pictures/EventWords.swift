@@ -30,6 +30,11 @@ extension RunPicture.Effect {
   }
 }
 
+extension RunPicture.Message {
+  /// Whether no copy arrived, and none can any more.
+  package var isLost: Bool { arrivals.isEmpty && inFlight == 0 }
+}
+
 extension RunPicture.FaultSpan {
   /// What began to be broken, in a line.
   package var story: Text {

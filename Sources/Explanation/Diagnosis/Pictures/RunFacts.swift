@@ -58,6 +58,8 @@ public struct RunFacts: Codable, Sendable, Hashable {
   public var probeMicroseconds: [Int] = []
   /// Whether a checker found the violation while it watched the trace, at the last record that counts.
   package var isFoundInTrace: Bool = false
+  /// Whether the run's last handler never returned: it raised an exception, trapped or hung.
+  package var endsInHandler: Bool = false
   /// Whether the check failed after the scenario had waited in vain for something.
   package var hasWaited: Bool = false
   /// From when on the nodes only repeat themselves until a deadline.
@@ -127,6 +129,7 @@ public struct RunFacts: Codable, Sendable, Hashable {
     probeMicroseconds = result.probeMicroseconds
     (isFoundInTrace, earlyStop) = (result.isFoundInTrace, alterations.earlyStop ?? EarlyStop(for: result))
     hasWaited = result.expiredWait != nil
+    endsInHandler = result.outcome.isEndOfProgram && result.endedInHandler
     contradiction = violation?.contradiction
     witnesses = violation?.witnesses ?? []
     endMicroseconds = result.virtualMilliseconds * 1_000

@@ -9,11 +9,14 @@ extension RunPicture {
     public var before: String?
     /// Nil if the line is gone.
     public var after: String?
+    /// The student's line that last wrote it in this handler, where that is known.
+    public var source: String?
 
     private static let maxColumns: Int = 300
 
     /// The lines that differ between two values. An element of a list has one line, and any other part has one for itself.
-    static func lines(from old: InspectedValue?, to new: InspectedValue?, at path: FieldPath = FieldPath())
+    static func lines(from old: InspectedValue?, to new: InspectedValue?, at path: FieldPath = FieldPath(),
+      source: (FieldPath) -> String? = { _ in nil })
       -> [FieldChange]
     {
       func children(of value: InspectedValue?) -> [String: InspectedValue] {
@@ -21,7 +24,7 @@ extension RunPicture {
       }
       guard let parent = new ?? old else { return [] }
       if let old, old.shape != parent.shape {
-        return Self.lines(from: old, to: nil, at: path) + Self.lines(from: nil, to: new, at: path)
+        return Self.lines(from: old, to: nil, at: path, source: source) + Self.lines(from: nil, to: new, at: path, source: source)
       }
       let isExpanded = parent.shape == .record || parent.shape == .dictionary
       func text(_ value: InspectedValue) -> String {
@@ -34,9 +37,9 @@ extension RunPicture {
       let keys = ((new?.children ?? []) + (old?.children ?? []).filter { after[$0.key] == nil }).map(\.key)
       return keys.filter { before[$0] != after[$0] }.flatMap { key in
         let path = path.appending(key, in: parent)
-        let own = FieldChange(path: path.text, before: before[key].map(text), after: after[key].map(text))
+        let own = FieldChange(path: path.text, before: before[key].map(text), after: after[key].map(text), source: source(path))
         return (own.before == own.after ? [] : [own])
-          + (isExpanded ? Self.lines(from: before[key], to: after[key], at: path) : [])
+          + (isExpanded ? Self.lines(from: before[key], to: after[key], at: path, source: source) : [])
       }
     }
   }

@@ -6,19 +6,29 @@ extension RunPicture {
   private static let maxMessageColumns: Int = 600
 
   mutating func attach(_ inspection: Inspection) {
-    for (node, handlers) in Dictionary(grouping: inspection.handlers, by: \.node) {
-      attach(handlers, to: node)
+    var table = StatementTable()
+    for (node, handlers) in Dictionary(grouping: inspection.handlers, by: \.node).sorted(by: { $0.key < $1.key }) {
+      attach(handlers, to: node, &table)
     }
     if !inspection.lastPrints.isEmpty, let last = events.lastIndex(where: \.runsHandler) {
       events[last].prints = inspection.lastPrints
     }
     if let last = events.lastIndex(where: \.runsHandler) {
       events[last].notes += inspection.lastWarnings ?? []
+      if facts.endsInHandler, let lines = inspection.lastLines {
+        events[last].lines = table.add(lines, keepsInput: !receivesOwnMessage(events[last]))
+      }
     }
+    if events.contains(where: { $0.lines != nil }) { statements = table.statements }
     findOrigins()
   }
 
-  private mutating func attach(_ handlers: [Inspection.Handler], to node: Int) {
+  /// Whether an event's input is a message whose sender's inspection has its contents.
+  private func receivesOwnMessage(_ event: Event) -> Bool {
+    event.message != nil && !facts.isGiven(event.from ?? 0)
+  }
+
+  private mutating func attach(_ handlers: [Inspection.Handler], to node: Int, _ table: inout StatementTable) {
     let start = nodesAtStart.firstIndex { $0.node == node }
     let leftOut = start.flatMap { nodesAtStart[$0].handlersLeftOut } ?? 0
     let own = events.indices.filter { events[$0].node == node && events[$0].runsHandler }
@@ -41,9 +51,11 @@ extension RunPicture {
       let id = own[handler.number - leftOut - 1]
       events[id].isInspected = true
       events[id].notes += handler.warnings ?? []
+      let keepsInput = !receivesOwnMessage(events[id])
+      events[id].lines = handler.lines.map { table.add($0, keepsInput: keepsInput) }
       if !handler.fields.isEmpty {
         events[id].allFieldChanges = before.changes(to: contents.fields)
-        events[id].fields = FieldChange.lines(from: before, to: contents.fields)
+        events[id].fields = FieldChange.lines(from: before, to: contents.fields, source: events[id].source(ofField:))
       }
       events[id].prints = handler.prints.isEmpty ? nil : handler.prints
       // The trace has only the effects that took place before a crash.
@@ -76,7 +88,7 @@ extension RunPicture {
     }
     guard disk != before else { return }
     events[event].allDiskChanges = before.changes(to: disk)
-    events[event].disk = FieldChange.lines(from: before, to: disk)
+    events[event].disk = FieldChange.lines(from: before, to: disk, source: events[event].source(ofDisk:))
   }
 
   /// A line that sends several kinds of message, or that persists or sets a timer for several callers, is in a helper.

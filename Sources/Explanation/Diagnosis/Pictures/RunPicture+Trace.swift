@@ -3,6 +3,8 @@ import LabKit
 import Runner
 
 extension RunPicture {
+  /// Of a longer run, only so many events before its end are shown and numbered.
+  public static let maxEvents: Int = 12_000
   /// A message that takes longer than this is shown as delayed: an ordinary link is faster.
   static let ordinaryDelayMicroseconds = LinkProfile().delayMicroseconds.upperBound
 
@@ -13,7 +15,7 @@ extension RunPicture {
   ///   - experiments: Test whether a stopped timer is the cause.
   /// - Throws: A `WireError` if the trace is damaged.
   public init(
-    trace: [UInt8], about facts: RunFacts, inspection: Inspection? = nil, mostEvents: Int = 12_000,
+    trace: [UInt8], about facts: RunFacts, inspection: Inspection? = nil, mostEvents: Int = maxEvents,
     experiments: Experiments = .none
   )
     throws
@@ -49,7 +51,7 @@ extension RunPicture {
 
   /// Reads so many records and those that tell what the last handler did: a property breaks with what a node shows, which
   /// stands before the handler's effects.
-  private static func read(
+  static func read(
     _ trace: [UInt8], limit: Int, _ body: (_ timeMicroseconds: Int, _ record: TraceRecord) -> Void
   ) throws {
     var records = 0

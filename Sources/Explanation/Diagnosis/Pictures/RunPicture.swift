@@ -27,6 +27,8 @@ public struct RunPicture: Codable, Sendable, Hashable {
   public var violation = ViolationPoint()
   /// Where the messages went, if a budget was exceeded. It covers events that the picture leaves out.
   public var traffic: [Traffic]?
+  /// The student's statements that the events' `lines` refer to; nil if none were recorded.
+  public var statements: [ExecutedLines.Statement]?
   /// Which fields are counters or timeouts.
   @Unstored package var noise: FieldNoise? = nil
   /// The events by how much they tell about the failure, the most telling first.
@@ -96,6 +98,8 @@ public struct RunPicture: Codable, Sendable, Hashable {
     public var prints: [String]?
     public var fields: [FieldChange]?
     public var disk: [FieldChange]?
+    /// The lines that the handler ran, if they were recorded.
+    public var lines: HandlerLines?
     /// What a client asked for. `label` has the same in English.
     public var request: Text?
     @Unstored var allFieldChanges: [ValueChange]? = nil

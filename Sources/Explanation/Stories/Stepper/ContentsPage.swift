@@ -42,8 +42,8 @@ struct ContentsPage {
     let rows = picture.events.prefix(event + 1).flatMap { event in
       picture.subjectChanges(of: event).map { change in
         StoryLine.verbatim(
-          EventLines.time(event.timeMicroseconds)
-            + "n\(event.node)  \(FieldSummary.text(of: [change], columns: columns - 17))", columns: columns)
+          Screen.pad(verbatim: "#\(event.number)", 6) + EventLines.time(event.timeMicroseconds)
+            + "n\(event.node)  \(FieldSummary.text(of: [change], columns: columns - 23))", columns: columns)
       }
     }
     let names = subjects.joined(separator: ", ")

@@ -12,12 +12,12 @@ public struct RunWalk: Sendable {
   private var lastSearch = ""
   private let states: NodeStates.Checkpoints
 
-  /// Begins at the first event that was decisive; nil for a run without events.
-  public init?(_ picture: RunPicture) {
+  /// Begins at the event with this id, or else at the first that was decisive; nil for a run without events.
+  public init?(_ picture: RunPicture, at start: Int? = nil) {
     guard !picture.events.isEmpty else { return nil }
     self.picture = picture
     states = NodeStates.Checkpoints(picture)
-    position = picture.violation.decisive.first ?? 0
+    position = start ?? picture.violation.decisive.first ?? 0
   }
 
   /// Does what is asked for. The lines show where one is afterwards, or say why one did not move.
@@ -62,6 +62,8 @@ public struct RunWalk: Sendable {
       return move(to: nextEvent(with: lastSearch), orSay: "no other event has \"\(lastSearch)\"", columns)
     case .state(let node): return state(of: node ?? picture.events[position].node, columns)
     case .blamedData: return ContentsPage(picture: picture, event: position, columns: columns).blamedData()
+    case .code(let isUnfolded): return code(isUnfolded: isUnfolded, columns)
+    case .field(let name): return history(of: name, columns)
     case .onlyDecisive:
       isDecisiveOnly.toggle()
       return [
@@ -87,6 +89,23 @@ public struct RunWalk: Sendable {
     guard let place, picture.events.indices.contains(place) else { return [StoryLine(reason, .yellow)] }
     position = place
     return lines(columns: columns)
+  }
+
+  private func code(isUnfolded: Bool, _ columns: Int) -> [StoryLine] {
+    let page = HandlerPage(of: position, in: picture, columns: columns, isUnfolded: isUnfolded)
+    if page.lacksCode {
+      return [StoryLine("These lines are not recorded. lab replay --debug --at \(position + 1) stops there.", .yellow)]
+    }
+    return page.lines + (page.isFolded ? [StoryLine("C shows what + and … fold", .grey)] : [])
+  }
+
+  private func history(of name: String, _ columns: Int) -> [StoryLine] {
+    let node = picture.events[position].node
+    guard let typed = FieldQuery(name), let query = typed.node == nil ? FieldQuery("n\(node).\(name)") : typed else {
+      return [StoryLine("w needs a field's name; s lists them", .yellow)]
+    }
+    let page = FieldPage(of: query, in: picture, columns: columns)
+    return page.problem.map { StoryLine.wrapped($0, columns: columns, atMost: 10, .yellow) } ?? page.lines
   }
 
   // MARK: Branches

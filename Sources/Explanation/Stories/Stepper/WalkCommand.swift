@@ -17,6 +17,10 @@ public enum WalkCommand: Sendable, Hashable {
   case find(String)
   /// Of the present event's node if none is named.
   case state(ofNode: Int?)
+  /// The lines that the present event's handler ran.
+  case code(isUnfolded: Bool)
+  /// The events that changed a field. Without a node's name, it is the present node's.
+  case field(String)
   /// All logs side by side, or the history of the data that the failure is about.
   case blamedData
   /// From now on next and back leave out what is not decisive; once more, and they do not.
@@ -42,6 +46,9 @@ public enum WalkCommand: Sendable, Hashable {
     case "v", "violation": self = .violation
     case "f", "fault": self = .firstFault
     case "l", "logs": self = .blamedData
+    case "c", "code": self = .code(isUnfolded: false)
+    case "C": self = .code(isUnfolded: true)
+    case "w", "writes": self = .field(words.count == 2 ? words[1] : "")
     case "o", "only": self = .onlyDecisive
     case "p", "pending": self = .pending
     case "u", "undo": self = .leaveBranch
@@ -95,6 +102,7 @@ public enum WalkCommand: Sendable, Hashable {
     "f                the first fault           v       the violation",
     "g NUMBER         go to an event            /TEXT   find a text; / finds it again",
     "g 1203 ms        go to a time              s NODE  a node's fields and disk",
+    "c, C             your lines; all of them   w FIELD a field's history",
     "p                what may happen next      x NUMBER  let that come first",
     "u                leave the branch          ?       this help",
     "l                logs, or the blamed data  q       quit",

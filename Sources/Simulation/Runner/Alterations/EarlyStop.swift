@@ -42,7 +42,10 @@ public struct EarlyStop: Hashable, Sendable, Codable {
   }
 
   /// Timers of single requests differ only in their numbers.
-  private static func label(ofTimer timer: String) -> String { String(timer.prefix { !$0.isNumber }) }
+  private static func label(ofTimer timer: String) -> String {
+    let start = timer.prefix { !$0.isNumber }
+    return start.count < timer.count ? start + "…" : timer
+  }
 }
 
 extension EarlyStop {

@@ -32,6 +32,8 @@ public struct Inspection: Sendable, Codable {
     public fileprivate(set) var effects: [Effect]
     /// Likely mistakes that did not stop the handler, such as reading a causal context as the wrong type; nil if there are none.
     public internal(set) var warnings: [Text]?
+    /// The lines that it ran; nil if they were not recorded.
+    public internal(set) var lines: ExecutedLines?
   }
 
   /// The first byte of a handler's frame.
@@ -43,6 +45,8 @@ public struct Inspection: Sendable, Codable {
   public var lastPrints: [String] = []
   /// The warnings of the handler that did not return; nil if there are none.
   public var lastWarnings: [Text]?
+  /// The lines that the handler that did not return had run; nil if they were not recorded.
+  public var lastLines: ExecutedLines?
 
   /// Creates an empty inspection.
   public init() {}

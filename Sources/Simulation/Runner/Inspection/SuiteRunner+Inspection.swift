@@ -1,3 +1,4 @@
+import LabKit
 import Localization
 
 /// Running a seed once more, to look inside the nodes.
@@ -11,7 +12,8 @@ extension SuiteRunner {
 
   /// A run with its inspection added. It is returned unchanged if the inspected run ends differently.
   public func inspected(
-    _ result: SeedResult, of scenario: Scenario, seed: UInt64, alterations: Alterations = .none
+    _ result: SeedResult, of scenario: Scenario, seed: UInt64, alterations: Alterations = .none,
+    lines: LineRecording? = nil
   ) -> SeedResult {
     guard result.calls <= Self.maxDrawnHandlers, result.outcome != .nonDeterministic else { return result }
     // With a process per node, each process counts only its own handlers.
@@ -20,9 +22,15 @@ extension SuiteRunner {
     let first = isTogether ? max(0, min(result.calls, result.eventsSeen) - Self.maxInspectedHandlers) : 0
     let isHung = result.outcome == .hung
     let attempts = scenario.isScattered ? Self.triesOfScattered : isHung ? Self.maxStackSamples : 1
+    let recorded = lines.map { lines in
+      guard isTogether else { return 1...Self.maxInspectedHandlers }
+      return lines.handlers(
+        in: result.trace, providedNodes: GivenNodes.names(beside: scenario.program).count,
+        atMost: Self.maxInspectedHandlers)
+    }
     for attempt in 1...attempts {
       let again = forAttempt(attempt).inspect(
-        scenario, seed: seed, alterations: alterations, from: first, expectsHang: isHung)
+        scenario, seed: seed, alterations: alterations, from: first, lines: recorded, expectsHang: isHung)
       guard again.outcome == result.outcome else { continue }
       if isHung, again.diagnosis == nil, attempt < attempts { continue }
       // No two runs of a scattered scenario are alike, so the inspection fits only its own trace.
@@ -31,16 +39,19 @@ extension SuiteRunner {
       if let stack = again.diagnosis { result.message = [result.message ?? "", stack].joined(by: "\n") }
       return result
     }
-    return result
+    // Recording slows a handler down, and makes its stack deeper.
+    return lines == nil ? result : inspected(result, of: scenario, seed: seed, alterations: alterations)
   }
 
   /// Runs a seed in fresh processes that report their handlers, from the one with the number `first` on.
+  ///
+  /// - Parameter lines: The student's handlers whose lines are recorded, as each process counts them.
   public func inspect(
     _ scenario: Scenario, seed: UInt64, alterations: Alterations = .none, from first: Int = 0,
-    expectsHang: Bool = false, usesRandomHashing: Bool = false
+    lines: ClosedRange<Int>? = nil, expectsHang: Bool = false, usesRandomHashing: Bool = false
   ) -> SeedResult {
     let pool = makePool(usesRandomHashing: usesRandomHashing)
-    pool.scrutiny = .inspection(firstHandler: first, expectsHang: expectsHang)
+    pool.scrutiny = .inspection(firstHandler: first, lines: lines, expectsHang: expectsHang)
     var result = runSeed(scenario, seed, pool, recording: .traceWithSources, alterations: alterations)
     // The symbolizer would read an untrusted program outside its sandbox.
     if !mode.isSandboxed { result.inspection?.findCallers(in: pool.program, runtime: runtime) }

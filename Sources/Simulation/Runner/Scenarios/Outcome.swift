@@ -53,6 +53,9 @@ public enum Outcome: String, Sendable, Codable, CaseIterable {
     }
   }
 
+  /// Whether a run that ends like this can be shrunk.
+  package var isShrinkable: Bool { [.failed, .crashed, .hung].contains(self) }
+
   /// What several outcomes come to.
   ///
   /// An error in lab comes first, for nothing else can then be trusted; then the first failure, then what could not be

@@ -27,4 +27,20 @@ extension SuiteRunner.SeedResult {
     }
     if outcome != .passed { (steps, clientOperations) = (trial.steps, trial.clientOperations) }
   }
+
+  /// Counts the events again, after the trace has gained previewed records that no trial has seen.
+  mutating func countEventsOfTrace() {
+    var hasSeenFault = false
+    var counts = (all: 0, sinceFault: 0)
+    var reader = TraceReader()
+    // The program may have sent anything, and what was read until then counts.
+    try? reader.read(trace) { _, record in
+      hasSeenFault = hasSeenFault || record.isFault
+      guard record.isEvent else { return }
+      counts.all += 1
+      if hasSeenFault { counts.sinceFault += 1 }
+    }
+    eventsSeen = max(eventsSeen, counts.all)
+    eventsSinceFault = max(eventsSinceFault, counts.sinceFault)
+  }
 }

@@ -30,6 +30,14 @@ extension SuiteRunner {
     return result
   }
 
+  /// Programs for the tries that shrink a run with this outcome.
+  package func makePool(worker: Int, shrinking outcome: Outcome) -> ProcessPool {
+    let pool = makePool(worker: worker)
+    pool.previewsTrace = outcome.isEndOfProgram
+    if outcome == .hung { pool.scrutiny = .impatient }
+    return pool
+  }
+
   /// How often a scattered scenario is run, at most, until it fails: no two of its runs are alike.
   public static var triesOfScattered: Int { 20 }
 

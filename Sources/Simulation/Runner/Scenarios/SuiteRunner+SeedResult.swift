@@ -68,7 +68,7 @@ extension SuiteRunner {
     /// More about a handler that hung, if the run was inspected or timed.
     public var diagnosis: Text?
     /// The line of the student's code that trapped, if it is known.
-    var trapLocation: String?
+    package var trapLocation: String?
     /// False if the program ended in a project's workload or checks.
     public var endedInHandler: Bool = true
     /// Whether the outcome `labError` comes from an exercise's own files.

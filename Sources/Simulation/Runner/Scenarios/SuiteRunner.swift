@@ -269,9 +269,12 @@ public struct SuiteRunner: Sendable {
       var ended = result(trouble.outcome, trouble.message)
       (ended.diagnosis, ended.trapLocation) = (trouble.diagnosis, trouble.trapLocation)
       ended.endedInHandler = processes.allSatisfy(\.isInHandler)
+      // A handler must return in any run.
+      ended.isUnconditional = ended.endedInHandler
       if let previewed = processes.first?.previewed, let handler = previewed.handler {
         ended.trace += previewed.records
         ended.calls = max(ended.calls, handler.call)
+        ended.countEventsOfTrace()
       }
       return ended
     } catch let error as WireError {

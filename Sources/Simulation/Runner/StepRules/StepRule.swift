@@ -65,14 +65,15 @@ public struct BrokenStep: Sendable {
     self.subjects = subjects
   }
 
-  /// Whether it can have led to a failure.
+  /// Whether it can have led to a failure. An exception, a trap or a hang has no kind.
   public func concerns(requirement id: String?, kind: Violation.Kind?, subjects blamed: [Subject]) -> Bool {
     let comparable = blamed.filter { subjects.map(\.kind).contains($0.kind) }
     guard comparable.isEmpty || comparable.contains(where: subjects.contains) else { return false }
     return switch scope {
-    case .safety: kind == .safety
+    case .safety: kind == .safety || kind == nil
     case .progress(let others): kind == .progress || others.contains { $0.id == id }
-    case .only(let requirements): requirements.contains { $0.id == id }
+    case .only(let requirements):
+      requirements.contains { $0.id == id || kind == nil && $0.kind == .safety }
     }
   }
 }

@@ -13,7 +13,9 @@ public final class HostedProcess {
     /// Its handlers get more time, because describing their messages counts against it.
     case recording
     /// It reports its handlers from this one on, and its stack if it hangs. They get more time, or less if a hang is expected.
-    case inspection(firstHandler: Int, expectsHang: Bool)
+    case inspection(firstHandler: Int, lines: ClosedRange<Int>?, expectsHang: Bool)
+    /// Its handlers get a small share of their time, to search for a shorter run that hangs.
+    case impatient
     /// A handler over the time limit may run for a while longer, to see whether it returns.
     case timing
   }
@@ -22,6 +24,7 @@ public final class HostedProcess {
   private static let maxInspectedBytes: Int = 128 << 20
   private static let graceSeconds = 6
   private static let recordingSlowdown = 8
+  private static let impatientMilliseconds: Int = 150
   private static let maxWarningsPerHandler: Int = 3
 
   private let scrutiny: Scrutiny
@@ -31,6 +34,8 @@ public final class HostedProcess {
   private var inspectedBytes: Int = 0
   /// The warnings of the handler that is running.
   private var warnings: [Text] = []
+  /// The lines that the running handler has reported.
+  private var executedLines: ExecutedLines?
   /// Why LabKit is about to trap.
   private var trapReason: Text?
   /// Nil unless the program previews its trace.
@@ -77,7 +82,9 @@ public final class HostedProcess {
     case .none: break
     case .logging: prints = .withErrors
     case .recording: limits.handlerCPUMilliseconds *= Self.recordingSlowdown
-    case .inspection(let first, let expectsHang):
+    case .impatient: limits.handlerCPUMilliseconds = Self.impatientMilliseconds
+    case .inspection(let first, let lines, let expectsHang):
+      environment["LAB_LINES"] = lines.map { "\($0.lowerBound) \($0.upperBound)" }
       // A handler that only just exceeded the limit may stay under it this time, and leave no stack.
       let limit = limits.handlerCPUMilliseconds
       limits.handlerCPUMilliseconds = expectsHang ? limit / 2 : limit * Self.recordingSlowdown
@@ -147,6 +154,7 @@ public final class HostedProcess {
     let (bytes, isTruncated) = process.capturedPrints
     inspection.lastPrints += Inspection.lines(of: bytes, isTruncated: isTruncated)
     inspection.lastWarnings = inspection.lastWarnings ?? distinctWarnings
+    if executedLines?.end != .returned { inspection.lastLines = inspection.lastLines ?? executedLines }
   }
 
   private var distinctWarnings: [Text]? {
@@ -204,7 +212,12 @@ public final class HostedProcess {
       // Each boot's process counts from 1, but the trace counts all handlers of the node.
       if forks { handler.number = inspectedHandlers.count + 1 }
       (handler.warnings, warnings) = (distinctWarnings, [])
+      handler.lines = executedLines.take()
       inspectedHandlers.append(handler)
+      return true
+    case (ExecutedLines.frameTag, .inspection) where inspectedBytes < Self.maxInspectedBytes:
+      inspectedBytes += 4 * frame.count
+      executedLines = try ExecutedLines(frame: frame)
       return true
     case (ProgramMessage.warningTag, .inspection) where warnings.count < Self.maxWarningsPerHandler:
       guard let warning = ProgramMessage.text(in: frame) else { return false }
@@ -222,7 +235,7 @@ public final class HostedProcess {
   }
 
   private var expectsHang: Bool {
-    if case .inspection(_, let expectsHang) = scrutiny { expectsHang } else { false }
+    if case .inspection(_, _, let expectsHang) = scrutiny { expectsHang } else { false }
   }
 
   /// False while a project's workload or checks run.

@@ -1,0 +1,1 @@
+"""Records the student's lines that a handler runs. Only a replay imports it."""
