@@ -388,7 +388,7 @@ let integrationTests: Target = tests(
     "ArgumentParser", "Builds", "Checkers", "Cluster", "CourseFolder", "Curriculum", "Decisions",
     "Diagnosis", "Distribution", "GRDB", "GradePolicy", "GradebookDatabase", "Grader", "HTTPSupport",
     "Intake", "Interviews", "Kafka", "LabKit", "Languages", "Localization", "NIOCore", "NIOHTTP1",
-    "NIOPosix", "Platform", "ProgressDatabase", "Runner", "Settings", "SharedRecords", "Shrinking",
+    "NIOPosix", "Platform", "ProgressDatabase", "Projects", "Runner", "Settings", "SharedRecords", "Shrinking",
     "Stories", "StudentCommands", "Submissions", "TerminalOutput", "TestReports", "TestSupport",
     "Verification", "WeekDiagrams", "Weeks", "WorkshopAPI", "WorkshopClient", "WorkshopServer", "lab",
   ], exclude: ["Hostile/Nodes", "Hostile/Submissions"])

@@ -1,5 +1,5 @@
 "use strict";
-// Shows what is inside the nodes at an event: logs, stored properties, disks, and the history of the blamed data.
+// Shows what is inside the nodes at an event: logs, stored properties, disks, and the history of a field or of the blamed data.
 // Every text reaches the page by textContent alone.
 function nodeContents(picture, { t, element, jumpButton, milliseconds, roleNames }) {
   const { events, violation } = picture;
@@ -70,14 +70,50 @@ function nodeContents(picture, { t, element, jumpButton, milliseconds, roleNames
   const listing = (id, lines) => Object.assign(element("pre", lines.slice(0, maxRows).join("\n")
     + (lines.length > maxRows ? "\n" + t("… and {0} more", lines.length - maxRows) : "")), { id });
 
+  const placeOf = ({ source }) => source ? [" ", styled(element("span", source.split("/").pop()), "hint")] : [];
+  const isWithin = (path, outer) => path === outer || path.startsWith(outer) && ".[{".includes(path[outer.length]);
+  const eventButton = event => jumpButton(event.id, `@${event.id + 1} ${milliseconds(event.timeMicroseconds)} n${event.node}`);
+
+  // Lists the events that changed a part of a node's fields or disk, and the node's restarts.
+  function showHistory(node, part, path) {
+    const items = events.filter(event => event.node === node).flatMap(event => {
+      const changes = (event[part] ?? []).filter(change => isWithin(change.path, path));
+      const isRestart = event.boot > 1;
+      if (!changes.length && !isRestart) return [];
+      const rows = changes.map(change => element("div", "", element("code", changeText(change)), ...placeOf(change)));
+      const note = isRestart ? " " + t("restarts") + (changes.length ? "" : ": " + t("the same as before the crash")) : "";
+      return [element("li", "", eventButton(event), note, ...rows)];
+    });
+    const panel = document.getElementById("field-history");
+    const close = Object.assign(element("button", t("Close")), { type: "button", onclick: () => panel.replaceChildren() });
+    const list = styled(element("ul", "", ...items), "writes");
+    panel.replaceChildren(element("h2", t("History of {0}", `n${node}.${path}`) + " ", close), list);
+    list.scrollTop = list.scrollHeight;
+    panel.scrollIntoView({ block: "nearest" });
+  }
+
+  // A list of parts, each of which opens its history. A row has a `path`, its `text` with that path in it, and perhaps a `source`.
+  function parts(id, node, part, rows) {
+    const items = rows.slice(0, maxRows).map(row => {
+      const start = row.text.indexOf(row.path);
+      const button = Object.assign(element("button", row.path),
+        { type: "button", title: t("Show its history"), onclick: () => showHistory(node, part, row.path) });
+      return element("li", "", row.text.slice(0, start), button, row.text.slice(start + row.path.length), ...placeOf(row));
+    });
+    if (rows.length > maxRows) items.push(element("li", t("… and {0} more", rows.length - maxRows)));
+    return Object.assign(element("ul", "", ...items), { id, className: "parts" });
+  }
+
   // What the event's handler printed and changed.
   function handler(event) {
-    const sections = [
-      ["prints", t("Printed"), event.prints ?? []],
-      ["changed-fields", t("Fields that changed"), changesOf(event, "fields").map(changeText)],
-      ["changed-disk", t("Changes on the disk"), changesOf(event, "disk").map(changeText)],
+    const changed = (id, title, part) => {
+      const rows = changesOf(event, part).map(change => ({ ...change, text: changeText(change) }));
+      return rows.length ? [element("h3", title), parts(id, event.node, part, rows)] : [];
+    };
+    return [
+      ...(event.prints ? [element("h3", t("Printed")), listing("prints", event.prints)] : []),
+      ...changed("changed-fields", t("Fields that changed"), "fields"), ...changed("changed-disk", t("Changes on the disk"), "disk"),
     ];
-    return sections.flatMap(([id, title, lines]) => lines.length ? [element("h3", title), listing(id, lines)] : []);
   }
 
   // Sections stay open or closed while the reader moves between events.
@@ -93,9 +129,10 @@ function nodeContents(picture, { t, element, jumpButton, milliseconds, roleNames
   function state(event) {
     const contents = contentsAfter(event.node, event.id);
     if (!contents.fields.size) return [];
-    const lines = values => [...values].sort((a, b) => order.compare(a[0], b[0])).map(([path, text]) => path + (text && ": " + text));
-    const fields = section("fields", t("Fields of n{0}", event.node), listing("fields", lines(contents.fields)));
-    const disk = section("disk", t("Disk of n{0}", event.node), listing("disk", contents.disk.size ? lines(contents.disk) : [t("empty")]));
+    const list = part => parts(part, event.node, part, [...contents[part]].sort((a, b) => order.compare(a[0], b[0]))
+      .map(([path, text]) => ({ path, text: path + (text && ": " + text) })));
+    const fields = section("fields", t("Fields of n{0}", event.node), list("fields"));
+    const disk = section("disk", t("Disk of n{0}", event.node), contents.disk.size ? list("disk") : listing("disk", [t("empty")]));
     return contents.isUp ? [fields, disk] : [disk];
   }
 
@@ -108,7 +145,7 @@ function nodeContents(picture, { t, element, jumpButton, milliseconds, roleNames
   });
   function history(event) {
     const items = writes.filter(write => write.event.id <= event.id).slice(-40).map(({ event, text }) =>
-      element("li", "", jumpButton(event.id, milliseconds(event.timeMicroseconds) + " n" + event.node), " ", element("code", text)));
+      element("li", "", eventButton(event), " ", element("code", text)));
     if (!items.length) return [];
     return [section("history", t("History of {0}", subjects.join(", ")), styled(element("ul", "", ...items), "writes"))];
   }

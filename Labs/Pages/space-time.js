@@ -105,8 +105,17 @@ function summary(event, isShort) {
   }
   return parts.join(" · ");
 }
-const headlines = events.map(headline), summaries = events.map(event => summary(event, false));
-const haystacks = events.map(event => [event.words, event.label || "", event.kind,
+// What the network did to the messages that an event sent.
+function mishaps(event) {
+  const isLost = message => !message.arrivals.length && !message.inFlight;
+  const names = all => all.slice(0, 3).map(message => `${message.label} → n${message.to}`).join(", ") + (all.length > 3 ? ", …" : "");
+  const lost = sentBy[event.id].filter(isLost), duplicated = sentBy[event.id].filter(message => message.fate === "duplicated");
+  return [lost.length && "✕ " + t("lost: {0}", names(lost)), duplicated.length && t("duplicated: {0}", names(duplicated))].filter(Boolean);
+}
+const numbered = event => `@${event.id + 1} `;
+const headlines = events.map(event => numbered(event) + headline(event) + (event.id === violation.wrongStep ? " ◀" : ""));
+const summaries = events.map(event => [...mishaps(event), summary(event, false)].filter(Boolean).join(" · "));
+const haystacks = events.map(event => [numbered(event), event.words, event.label || "", event.kind,
   ...event.effects.map(effect => effect.words), ...event.prints ?? []].join(" ").toLowerCase());
 
 // ---- What is shown
@@ -543,7 +552,8 @@ function drawMessages() {
   const order = group => group.isFocused ? 2 : group.isHot ? 1 : 0;
   const isCrowded = drawnArrows.length > 1500;
   for (const group of [...groups.values()].sort((a, b) => order(a) - order(b))) {
-    const isDim = state.dims && !group.isHot && !group.isFocused;
+    // A lost message arrives nowhere, so it is never among the causes, although it may be one.
+    const isDim = state.dims && !group.isHot && !group.isFocused && group.kind !== "lost";
     pen.globalAlpha = isDim ? (group.kind === "ordinary" ? 0.25 : 0.45) : 1;
     pen.strokeStyle = pen.fillStyle = colours[group.kind];
     pen.lineWidth = group.isFocused ? 2.6 : isDim ? 1 : 1.6;
@@ -758,8 +768,8 @@ function drawLabels(rows) {
     const isLeft = room < (isNarrow ? 74 : 120) && !state.trueTime && column.left > gutter() + 60;
     const most = isLeft ? column.left - gutter() - 4 : Math.min(room, 340);
     const x = isLeft ? column.left - 6 : column.line + 10;
-    const isDim = state.dims && !past.has(id) && event.kind !== "crash";
-    const colour = isWarned(event) || event.kind === "crash" ? colours.broken : colours.ink;
+    const isDim = state.dims && !past.has(id) && event.kind !== "crash" && event.kind !== "lost";
+    const colour = isWarned(event) || mishaps(event).length || event.kind === "crash" ? colours.broken : colours.ink;
     pen.globalAlpha = isDim ? 0.5 : 1;
     pen.textAlign = isLeft ? "right" : "left";
     pen.font = size + "px system-ui, sans-serif";
@@ -773,6 +783,11 @@ function drawLabels(rows) {
   }
 }
 
+const violationWords = (() => {
+  const name = facts.heading ?? facts.property;
+  if (document.body.dataset.isProgress === "true") return t("{0} (up to here)", name);
+  return facts.rule ? t("{0}: violated here", name) : name;
+})();
 function drawViolationLine() {
   if (violation.event == null || !contains(violation.event)) return;
   const y = screenY(yOf(violation.event));
@@ -789,9 +804,7 @@ function drawViolationLine() {
   pen.stroke();
   pen.setLineDash([]);
   pen.font = "700 12px system-ui, sans-serif";
-  const words = document.body.dataset.isProgress === "true"
-    ? t("{0} (up to here)", facts.heading ?? facts.property) : t("{0}: violated here", facts.heading ?? facts.property);
-  haloed("✘ " + words, gutter(), y + 35, colours.broken, width - gutter() - 20);
+  haloed("✘ " + violationWords, gutter(), y + 35, colours.broken, width - gutter() - 20);
 }
 
 function drawHead() {
@@ -870,20 +883,20 @@ function wayOf(message) {
   return parts.join("; ");
 }
 const contents = nodeContents(picture, { t, element, jumpButton, milliseconds, roleNames });
+const code = handlerCode(picture, { t, element });
 function describe(event) {
   const parts = [];
-  parts.push(element("h2", milliseconds(event.timeMicroseconds) + " · " + event.words));
+  parts.push(element("h2", numbered(event) + milliseconds(event.timeMicroseconds) + " · " + event.words));
   if (event.id === violation.event) {
-    const note = element("p", "✘ " + t("The property is violated at this event."));
+    const note = element("p", "✘ " + violationWords);
     note.className = "missing";
     parts.push(note);
-  } else if (!past.has(event.id)) parts.push(element("p", t("This event is not a cause of the violation.")));
+  }
   for (const words of event.notes) {
     const note = element("p", "⚠ " + words);
     note.className = "missing";
     parts.push(note);
   }
-  parts.push(...contents.logs(event));
   if (event.message != null) {
     const message = messages[event.message];
     parts.push(element("p", t("Message: {0}.", wayOf(message))));
@@ -896,11 +909,13 @@ function describe(event) {
       ? t("Client {0}: {1} → {2} (involved in the violation)", ...values) : t("Client {0}: {1} → {2}", ...values)));
   }
   if (!["lost", "crash", "pause", "resume"].includes(event.kind)) {
-    parts.push(...contents.handler(event));
+    if (event.lines?.input) parts.push(element("pre", event.lines.input));
+    parts.push(...code(event), ...contents.handler(event));
     parts.push(element("h3", t("Handler effects, in order")));
     const list = element("ol");
     for (const effect of event.effects) {
-      const item = element("li", effect.words);
+      const isLostLater = messages[effect.message]?.losses.length && !messages[effect.message].arrivals.length;
+      const item = element("li", effect.words + (isLostLater ? ", " + t("lost") : ""));
       const callers = (effect.callers ?? []).slice(0, 4).map(caller => caller.split("/").pop());
       if (callers.length) item.append(" ", Object.assign(element("span", callers.join(" ← ")), { className: "hint" }));
       if (effect.note) {
@@ -929,14 +944,14 @@ function describe(event) {
   }
   const links = element("p");
   const before = previousOnNode[event.id], sender = event.message == null ? null : messages[event.message].sentEvent;
-  if (sender != null) links.append(jumpButton(sender, "↖ " + t("sent by n{0}", events[sender].node)), " ");
+  if (sender != null) links.append(jumpButton(sender, "↖ " + numbered(events[sender]) + t("sent by n{0}", events[sender].node)), " ");
   if (event.continues != null) links.append(jumpButton(event.continues, "↑ " + t("start of the handler")), " ");
   if (before != null) links.append(jumpButton(before, "↑ " + t("previous event on n{0}", event.node)), " ");
   for (const message of sentBy[event.id].slice(0, 9)) {
-    for (const id of message.arrivals) links.append(jumpButton(id, "↘ " + t("{0} arrives at n{1}", message.label, message.to)), " ");
+    for (const id of message.arrivals) links.append(jumpButton(id, "↘ " + numbered(events[id]) + t("{0} arrives at n{1}", message.label, message.to)), " ");
   }
   if (links.childNodes.length) parts.push(element("h3", t("Go to")), links);
-  return [...parts, ...contents.history(event), ...contents.state(event)];
+  return [...parts, ...contents.logs(event), ...contents.history(event), ...contents.state(event)];
 }
 function describeMessage(message) {
   return [element("h2", t("{0} from n{1} to n{2}", message.label, message.from, message.to)), element("p", wayOf(message) + "."),
@@ -965,7 +980,7 @@ function select(id) {
   state.hovered = state.hoveredMessage = null;
   scrollTo(id);
   showDetails();
-  find("spoken").textContent = milliseconds(events[id].timeMicroseconds) + ", " + events[id].words
+  find("spoken").textContent = numbered(events[id]) + milliseconds(events[id].timeMicroseconds) + ", " + events[id].words
     + (summaries[id] ? ", " + summaries[id] : "");
   markRow();
   wantsDrawing();
@@ -1185,7 +1200,7 @@ function buildRows(count) {
   const end = Math.min(shown.length, built + count);
   for (; built < end; built++) {
     const event = events[shown[built]];
-    const time = element("button", milliseconds(event.timeMicroseconds));
+    const time = element("button", numbered(event) + milliseconds(event.timeMicroseconds));
     time.type = "button";
     time.addEventListener("click", () => { select(event.id); });
     const did = element("td");
@@ -1198,6 +1213,7 @@ function buildRows(count) {
       }
     });
     const changed = event.changes.map(change => change.field + " " + change.before + " → " + change.after);
+    for (const words of mishaps(event)) did.append(Object.assign(element("span", words), { className: "missing" }));
     if (event.logChange) changed.push(t("log") + ": " + event.logChange);
     const what = element("td", (event.id === violation.event ? "✘ " : "") + event.words);
     for (const words of event.notes) {
@@ -1296,9 +1312,16 @@ window.addEventListener("afterprint", () => {
 window.matchMedia("(prefers-color-scheme: dark)").addEventListener("change", () => { readColours(); wantsDrawing(); });
 // At once: a canvas of another size is empty, and a frame may be shown before the next one is drawn.
 new ResizeObserver(() => { resize(); draw(); }).observe(canvas);
+// The diagram takes the rest of the window, so that the violation is in sight without scrolling.
+function fillWindow() {
+  const top = document.querySelector("main").getBoundingClientRect().top + window.scrollY;
+  document.documentElement.style.setProperty("--top", Math.ceil(top) + "px");
+}
+window.addEventListener("resize", fillWindow);
 readColours();
-resize();
 setForm();
+fillWindow();
+resize();
 layOut();
 toViolation();
 showDetails();

@@ -170,7 +170,8 @@ struct TranslationTests {
       try folder == "Labs"
       ? messages(in: ["Sources", "Labs/LabKit/Sources"]) + pageMessages() + pythonMessages()
       : messages(in: sources)
-    #expect(try Set(catalog(in: folder).keys).subtracting(used) == [])
+    let unused = try Set(catalog(in: folder).keys).subtracting(used)
+    #expect(unused.isEmpty, "remove these from \(folder): \(unused.sorted())")
   }
 
   @Test func `A translation keeps its template's placeholders, commands and code`() throws {

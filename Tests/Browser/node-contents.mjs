@@ -10,7 +10,7 @@ if (!chromium) {
   process.exit(process.env.LAB_REQUIRE_BROWSER ? 1 : 0);
 }
 const page = await openBrowser();
-const text = selector => page.evaluate(`document.querySelector(${JSON.stringify(selector)})?.textContent`);
+const text = selector => page.evaluate(`document.querySelector(${JSON.stringify(selector)})?.innerText`);
 try {
   await page.open(resolve(process.argv[2]), { width: 1280, height: 800, scheme: "light" });
   const { id, node } = await page.evaluate("spaceTime.picture.events.find(event => event.kind === 'timer')");

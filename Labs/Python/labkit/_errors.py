@@ -59,8 +59,7 @@ def needs_wrapper(function: str, value: object, wrapper: type) -> NodeError:
 
 def missing_entry(index: int) -> NodeError:
     return NodeError(
-        "entry({0}) returned None, but status() says that this entry is in the log. Is a return missing?",  # noqa: E501
-        index,
+        "entry({0}) returned None, but status() says that this entry is in the log", index
     )
 
 

@@ -101,7 +101,7 @@ struct EffectList {
     let text: Text = "send \(shown) to \(Self.names(copies))" + (Self.faults(of: copies) ?? "")
     let rest = all.filter { !copies.contains($0) }
     guard !rest.isEmpty else { return text }
-    return "\(text), another to \(Self.names(rest))" + (Self.faults(of: rest) ?? "")
+    return "\(text), and \(rest.count) more to \(Self.names(rest))" + (Self.faults(of: rest) ?? "")
   }
 
   /// A reply to an earlier request says which one that is.

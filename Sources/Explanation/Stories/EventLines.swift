@@ -36,7 +36,7 @@ package struct EventLines {
   func heading(of event: RunPicture.Event) -> [StoryLine] {
     var event = event
     event.meaning = nil
-    return headline(of: event, end: "", atMost: 1, nil) + (event.isInterrupted == true ? notes(of: event, atMost: 1) : [])
+    return headline(of: event, end: "", atMost: 3, nil, showsContents: true) + (event.isInterrupted == true ? notes(of: event, atMost: 1) : [])
   }
 
   func lines(of event: RunPicture.Event, _ detail: Detail) -> [StoryLine] {
@@ -51,6 +51,7 @@ package struct EventLines {
     var lines = headline(
       of: event, end: end, atMost: max(1, detail.rawValue), hasEndedProgram || isMarked ? .red : colour)
     let headlineEnd = lines.count - 1
+    if detail == .brief, end == "", event.runsHandler { addChange(of: event, to: &lines[headlineEnd]) }
     if detail != .brief {
       lines += prints(of: event, atMost: detail.rawValue) + changes(of: event, atMost: detail.rawValue)
       if listsEffects { add(effects, to: &lines, headlineEnd: headlineEnd, atMost: detail.rawValue) }
@@ -58,28 +59,54 @@ package struct EventLines {
     return lines + notes(of: event, atMost: max(1, detail.rawValue))
   }
 
+  /// Adds the handler's main change to its only row, if there is room.
+  private func addChange(of event: RunPicture.Event, to line: inout StoryLine) {
+    let changes = picture.rankedChanges(of: event).filter { picture.noise?.contains($0) != true }
+    guard let first = changes.first, event.meaning?.consequences.isEmpty != false else { return }
+    let rest = changes.count > 1 ? "; …" : ""
+    let room = columns - (line.text + " → " + rest).displayColumns
+    let text = FieldSummary.text(of: [first], columns: columns)
+    // The end of a path may stand for it, but the values are whole.
+    let shortest = text.displayColumns - first.path.text.displayColumns + (first.path.keys.last ?? "").displayColumns + 1
+    let isShortened = first.before != nil && first.after != nil && shortest <= room
+    if text.displayColumns <= room || isShortened { line.text += " → " + text.end(inColumns: room) + rest }
+  }
+
   private func notes(of event: RunPicture.Event, atMost count: Int) -> [StoryLine] {
     event.notes.prefix(count).flatMap { indented("! \($0)", atMost: 3, .yellow) }
   }
 
-  private func headline(of event: RunPicture.Event, end: Text, atMost count: Int, _ colour: Screen.Colour?)
+  private func headline(of event: RunPicture.Event, end: Text, atMost count: Int, _ colour: Screen.Colour?, showsContents: Bool = false)
     -> [StoryLine]
   {
     func text(messageColumns: Int) -> Text {
       var event = event
+      if event.kind == .lost { event.words = event.briefStory }
       if event.kind == .receive, let message = event.message.map({ picture.messages[$0] }) {
-        let shown = picture.text(of: message, describedAs: event.content, columns: messageColumns)
+        let contents = showsContents ? message.value?.text(columns: messageColumns) : nil
+        let shown =
+          contents.map { message.label + " " + $0 }
+          ?? picture.text(of: message, describedAs: event.content, columns: messageColumns)
         event.words = "n\(event.node) receives \(shown) from n\(message.from)"
         if message.arrivals.first != event.id { event.words = "\(event.words), a duplicate" }
       }
-      return Text(verbatim: "  #\(event.number) " + Self.time(event.timeMicroseconds, width: 0))
+      return Text(verbatim: "  @\(event.number) " + Self.time(event.timeMicroseconds, width: 0))
         + (event.story + end).mappingValues(FieldSummary.abbreviated)
     }
     let width = text(messageColumns: 0).localized.displayColumns
     let count = max(count, width > columns ? 2 : 1)
-    return StoryLine.wrapped(
+    var lines = StoryLine.wrapped(
       text(messageColumns: room(inLines: count) + Self.indent.count - width), columns: columns,
       indent: Self.indent + "  ", atMost: count + 1, colour)
+    // A mark does not stand alone in a row.
+    if lines.count > 1, lines[lines.count - 1].text.trimmed.count == 1,
+      let space = lines[lines.count - 2].text.lastIndex(of: " ")
+    {
+      let word = lines[lines.count - 2].text[space...]
+      lines[lines.count - 2].text.removeSubrange(space...)
+      lines[lines.count - 1].text = Self.indent + " " + word + " " + lines[lines.count - 1].text.trimmed
+    }
+    return lines
   }
 
   private func room(inLines count: Int) -> Int {

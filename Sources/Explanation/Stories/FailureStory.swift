@@ -9,8 +9,8 @@ import TerminalOutput
 /// there as well), code that does not repeat itself (where two runs part), and a program that ended (the line, and what it was
 /// handling).
 public struct FailureStory: Sendable {
-  /// With the points and the next step, `lab test` then ends with at most 30 lines.
-  public static let mostLines = 28
+  /// The longest screen. Most leave their spare lines unused.
+  public static let mostLines = 36
   /// The limit of the long form, which `lab replay` shows.
   private static let maxReplayedLines: Int = 90
   /// With the commands, the points and the next step, the verdict is within the last 20 lines.
@@ -48,6 +48,8 @@ public struct FailureStory: Sendable {
   public var historyFile: String?
   /// The lines that it may fill.
   public var maxLines: Int = FailureStory.mostLines
+  /// How many of them it takes only for events that a check cites, or to show a run whole. At least 1.
+  package var spareLines: Int = 6
   /// Makes the paths of source files work from the current folder.
   public var sources = SourceLocator()
   /// Whether the outcome `labError` comes from an exercise's own files.
@@ -76,7 +78,7 @@ public struct FailureStory: Sendable {
     let foot = verdict(columns: columns) + markedStep(columns: columns) + commands
     guard outcome != .notImplemented else { return (foot, []) }
     let headCount = introduction(columns: columns, skipsEvents: picture != nil).count
-    let room = max(1, (isReplayed ? Self.maxReplayedLines : maxLines) - headCount - foot.count - 1)
+    let room = max(spareLines + 1, (isReplayed ? Self.maxReplayedLines : maxLines) - headCount - foot.count - 1)
     let (body, timeline) = body(columns: columns, atMost: room)
     let head = introduction(columns: columns, skipsEvents: timeline?.skipsEvents == true)
     return (head + body + (body.isEmpty ? [] : [StoryLine()]) + foot, timeline?.events ?? [])
@@ -86,7 +88,7 @@ public struct FailureStory: Sendable {
 
   private func body(columns: Int, atMost limit: Int) -> (lines: [StoryLine], timeline: Timeline?) {
     if let parting, let sides = SideBySide(columns: columns) {
-      return (PartingRuns(parting: parting, sides: sides, columns: columns).lines(atMost: limit), nil)
+      return (PartingRuns(parting: parting, sides: sides, columns: columns).lines(atMost: limit - spareLines), nil)
     }
     guard let picture, outcome != .nonDeterministic else { return ([], nil) }
     let last = outcome == .failed || outcome == .notExercised ? nil : LastHandler(picture)
@@ -94,10 +96,10 @@ public struct FailureStory: Sendable {
       last?.state(columns: columns, atMost: limit)
         ?? FinalState(picture: picture, columns: columns, isLong: isReplayed).lines(atMost: limit)
     }
-    let usual = state(atMost: limit * 4 / 9)
+    let usual = state(atMost: (limit - spareLines) * 4 / 9)
     let timeline = Timeline(
       picture, last?.priorities ?? Timeline.priorities(of: picture, isLong: isReplayed), columns: columns,
-      atMost: limit - usual.count, spare: usual.count)
+      room: Timeline.Room(usual: limit - spareLines - usual.count, spare: spareLines, state: usual.count))
     let room = limit - timeline.lines.count
     return (timeline.lines + (usual.count <= room ? usual : state(atMost: room)), timeline)
   }
@@ -108,7 +110,7 @@ public struct FailureStory: Sendable {
   private func markedStep(columns: Int) -> [StoryLine] {
     guard let event = picture?.violation.wrongStep, let broken = picture?.violation.brokenStep else { return [] }
     return StoryLine.wrapped(
-      Text(verbatim: "◀ #\(event + 1): ") + "\(broken.seen) \(broken.rule)", columns: columns, indent: "  ", atMost: 4, .red)
+      Text(verbatim: "@\(event + 1) ◀ ") + "\(broken.seen) \(broken.rule)", columns: columns, indent: "  ", atMost: 4, .red)
   }
 
   /// What a run said that broke no requirement, and the values on the line that raised an exception.
@@ -174,7 +176,7 @@ public struct FailureStory: Sendable {
     if let given = picture?.facts.givenNodes {
       parts.append("provided: \(given.enumerated().map { "n\($0 + 1) \($1)" }.joined(separator: ", "))")
     }
-    if skipsEvents { parts.append("⋮ = events skipped") }
+    if skipsEvents { parts.append("⋮ = skipped") }
     return StoryLine.wrapped(parts.joined(by: "; "), columns: columns, indent: "  ", atMost: 3, .grey)
   }
 
@@ -188,26 +190,13 @@ public struct FailureStory: Sendable {
     var lines: [StoryLine] = []
     if let again { lines.append(StoryLine("again:  \(again)")) }
     let replay = failure.map { ReplayCommands(failure: $0, isWhole: isWhole) }
-    if let replay, let question = question(replay) { lines.append(StoryLine(question)) }
+    if outcome != .nonDeterministic, let picture, let question = replay?.firstQuestion(about: picture) { lines.append(StoryLine(question)) }
     if let replay, again == nil { lines += otherViews(replay) }
     if let pictureFile { lines.append(StoryLine("see:    \(pictureFile), in a browser")) }
     if let historyFile {
       lines.append(StoryLine("check:  lab check-history --model kv \(historyFile)"))
     }
     return lines
-  }
-
-  /// The history of the data that the failure is about, or else the handler that the screen points at.
-  private func question(_ replay: ReplayCommands) -> Text? {
-    guard let picture, outcome != .nonDeterministic else { return nil }
-    let isMarked = picture.violation.wrongStep != nil || picture.violation.timerStop != nil
-    if !isMarked, let field = picture.facts.blamedNodes?.first.flatMap(picture.subjectField) {
-      return "field:  \(replay.field(field)), for its history"
-    }
-    let event = (picture.requiredEvents + (picture.ranking ?? [])).map { picture.events[$0] }.first {
-      $0.runsHandler && picture.isHandledByStudent($0)
-    }
-    return event.map { "look:   \(replay.at($0.number)), for that handler" }
   }
 
   private func otherViews(_ replay: ReplayCommands) -> [StoryLine] {

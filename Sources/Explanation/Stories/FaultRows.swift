@@ -29,7 +29,7 @@ struct FaultRows {
   func selection(atMost limit: Int) -> (summary: [StoryLine], rows: [Row]) {
     let listed = faults.suffix(faults.count > limit ? limit - 1 : limit).map(row)
     let others = faults.dropLast(listed.count).grouped(by: \.text).map { alike -> Text in
-      let moments = alike.map { $0.isEvent || $0.followsEvent ? "#\($0.event + 1)" : "\($0.microseconds / 1_000) ms" }
+      let moments = alike.map { $0.isEvent || $0.followsEvent ? "@\($0.event + 1)" : "\($0.microseconds / 1_000) ms" }
       return alike[0].text + Text(verbatim: " (\(moments.joined(separator: ", ")))")
     }
     guard !others.isEmpty else { return ([], listed) }
@@ -42,11 +42,11 @@ struct FaultRows {
       $0.kind == .start && $0.node == picture.events[fault.event].node
     }
     if fault.isEvent, picture.events[fault.event].kind == .crash, let restart {
-      text = "\(text) (restarts in #\(restart.number), at \(restart.milliseconds) ms)"
+      text = "\(text) (restarts in @\(restart.number), at \(restart.milliseconds) ms)"
     } else if let end = fault.endMicroseconds {
       text = "\(text) (until \(EventLines.tenths(of: end)) ms)"
     }
-    let number = fault.isEvent ? "#\(fault.event + 1) " : ""
+    let number = fault.isEvent ? "@\(fault.event + 1) " : ""
     let start = Text(verbatim: "  " + number + EventLines.time(fault.microseconds, width: 0))
     return Row(
       position: 3 * fault.event + (fault.followsEvent ? 2 : 0), event: fault.isEvent ? fault.event : nil,

@@ -1,7 +1,11 @@
 import Diagnosis
+import TerminalOutput
 
 /// The commands that show more of a recorded failure.
 package struct ReplayCommands: Sendable {
+  /// An older change of status is not what a stuck node did last.
+  private static let recentMicroseconds: Int = 1_000_000
+
   /// The command without a view: "lab replay 3".
   let start: String
 
@@ -13,4 +17,24 @@ package struct ReplayCommands: Sendable {
   func at(_ event: Int) -> String { "\(start) --at \(event)" }
 
   func field(_ query: FieldQuery) -> String { "\(start) --field \(query.text)" }
+
+  /// A footer's row: the history of the data that the failure is about, or else the handler that the screen points at.
+  func firstQuestion(about picture: RunPicture) -> Text? {
+    let isMarked = picture.violation.wrongStep != nil || picture.violation.timerStop != nil
+    if !isMarked, let query = picture.facts.blamedNodes?.first.flatMap(picture.subjectField) {
+      return "field:  \(field(query)), for its history"
+    }
+    // Nothing happens when a deadline passes, so the question is what the stuck nodes did last.
+    let lastAction = !isMarked && picture.facts.kind == .progress ? Self.lastAction(in: picture) : nil
+    let candidates = [lastAction].compactMap(\.self) + picture.requiredEvents + (picture.ranking ?? [])
+    let event = candidates.map { picture.events[$0] }.first { $0.runsHandler && picture.isHandledByStudent($0) }
+    return event.map { "look:   \(at($0.number)), for that handler" }
+  }
+
+  private static func lastAction(in picture: RunPicture) -> Int? {
+    let blamed = picture.facts.blamedNodes?.first
+    let events = picture.events.filter { picture.isHandledByStudent($0) && blamed ?? $0.node == $0.node }
+    let change = events.last { !$0.changes.isEmpty && picture.endMicroseconds - $0.timeMicroseconds < recentMicroseconds }
+    return (change ?? events.last { !$0.sends.isEmpty })?.id
+  }
 }

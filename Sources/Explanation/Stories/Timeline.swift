@@ -7,8 +7,19 @@ struct Timeline {
   typealias Priorities = [(events: ArraySlice<Int>, detail: EventLines.Detail)]
   private typealias Choice = [Int: (detail: EventLines.Detail, lines: [StoryLine])]
 
+  /// The lines that a timeline may take.
+  struct Room {
+    /// For the events that tell most.
+    let usual: Int
+    /// Besides, for what a check cites, or for the rest of the run.
+    let spare: Int
+    /// Besides, for the rest of a very short run, in place of the nodes' final state.
+    let state: Int
+  }
+
   /// Stands before an event that follows skipped ones.
   private static let gapMark: String = "⋮"
+  private static let maxEventsOfShortRun: Int = 12
 
   /// What a terminal shows.
   private(set) var lines: [StoryLine] = []
@@ -21,87 +32,70 @@ struct Timeline {
   private let columns: Int
   private let writer: EventLines
 
-  /// Takes at most `limit` lines. It takes `spare` more only to show a whole run, or what a check cites.
-  init(_ picture: RunPicture, _ priorities: Priorities, columns: Int, atMost limit: Int, spare: Int) {
+  init(_ picture: RunPicture, _ priorities: Priorities, columns: Int, room: Room) {
     self.picture = picture
     self.columns = columns
     writer = EventLines(picture: picture, columns: columns)
     guard !picture.events.isEmpty else { return }
-    if layOutWhole(priorities, atMost: limit, spare: spare) { return }
-    layOutSelection(priorities, atMost: limit, spare: spare)
-  }
-
-  private var cited: ArraySlice<Int> {
-    picture.requiredEvents.filter { picture.events[$0].kind != .crash }[...]
-  }
-
-  // MARK: A whole run
-
-  private mutating func layOutWhole(_ priorities: Priorities, atMost limit: Int, spare: Int) -> Bool {
-    let all = picture.events[...picture.lastRelevantEvent].map(\.id)
-    guard picture.eventsLeftOut == 0, all.count <= limit + spare + picture.facts.nodeCount else { return false }
-    // The first starts share a row, unless they matter.
-    let starts = all.prefix { picture.events[$0].boot == 1 && picture.events[$0].notes.isEmpty && !cited.contains($0) }
-    let merged = starts.count > 1 ? starts : []
-    let listed = all.dropFirst(merged.count)
-    let faults = FaultRows(picture, columns: columns).besideEveryEvent
+    let (summary, faults) = FaultRows(picture, columns: columns).selection(atMost: max(1, room.usual / 4))
     var chosen: Choice = [:]
-    var room = limit + spare - faults.count - (merged.isEmpty ? 0 : 1)
-    add([(listed, .brief), (cited.prefix(1), .usual)], to: &chosen, room: &room)
-    guard chosen.count == listed.count, cited.prefix(1).allSatisfy({ chosen[$0]?.detail == .usual }) else {
-      return false
-    }
-    room = max(room - spare, 0)
-    let active = listed.reversed().filter { !picture.events[$0].fieldChanges.isEmpty }
-    let wanted = priorities.map { (events: $0.events.filter(listed.contains)[...], detail: $0.detail) }
-    add(wanted + [(active[...], .usual)], to: &chosen, room: &room)
+    add(priorities, to: &chosen, atMost: room.usual - summary.count - faults.count)
+    if layOutWholeRun(around: chosen, room: room) { return }
+    // The last row says what is left out at the end.
+    let cited = cited
+    add([(cited, .brief)], to: &chosen, atMost: room.usual + room.spare - summary.count - faults.count - 1)
+    events = Set(chosen.keys)
+    let shown = events.union(faults.compactMap(\.event))
+    lines = summary + ordered(chosen, faults, shown: shown) + ending(after: shown, cited: cited)
+    skipsEvents = lines.contains { $0.text.hasPrefix(Self.gapMark) }
+  }
+
+  /// The events that the verdict rests on. The row of a cited reply says which request it answers.
+  private var cited: ArraySlice<Int> {
+    let required = picture.requiredEvents
+    let answered = picture.operations.filter { $0.isConcerned && $0.replies.contains(where: required.contains) }
+    let requests = Set(answered.flatMap(\.requests)).subtracting(answered.flatMap(\.replies))
+    return required.filter { picture.events[$0].kind != .crash && !requests.contains($0) }[...]
+  }
+
+  /// Adds all other events to the chosen ones; false if they do not fit.
+  private mutating func layOutWholeRun(around chosen: Choice, room: Room) -> Bool {
+    let all = picture.events[...picture.lastRelevantEvent].map(\.id)
+    let limit = room.usual + room.spare + (all.count <= Self.maxEventsOfShortRun ? room.state : 0)
+    guard picture.eventsLeftOut == 0, all.count <= limit + picture.facts.nodeCount else { return false }
+    let starts = all.prefix { picture.events[$0].boot == 1 && picture.events[$0].notes.isEmpty && chosen[$0] == nil }
+    let head = starts.count > 1 ? [row(ofStarts: starts)] : []
+    let listed = all.dropFirst(head.isEmpty ? 0 : starts.count)
+    let faults = FaultRows(picture, columns: columns).besideEveryEvent
+    var chosen = chosen
+    add([(listed, .brief)], to: &chosen, atMost: limit - faults.count - head.count)
+    guard listed.allSatisfy({ chosen[$0] != nil }) else { return false }
+    let active = listed.filter { !picture.events[$0].fieldChanges.isEmpty }
+    add([(active[...], .usual)], to: &chosen, atMost: room.usual - faults.count - head.count)
     events = Set(all)
-    lines = (merged.isEmpty ? [] : [row(ofStarts: merged)]) + ordered(chosen, faults)
+    lines = head + ordered(chosen, faults, shown: events)
     return true
   }
 
   private func row(ofStarts starts: ArraySlice<Int>) -> StoryLine {
     let nodes = starts.map { "n\(picture.events[$0].node)" }.joined(separator: ", ")
-    return .row(Text(verbatim: "  #1–\(starts.count)  ") + "\(nodes) start", nil, columns: columns)
-  }
-
-  // MARK: A selection
-
-  private mutating func layOutSelection(_ priorities: Priorities, atMost limit: Int, spare: Int) {
-    let (summary, faults) = FaultRows(picture, columns: columns).selection(atMost: max(1, limit / 4))
-    func layOut(reserving reserved: Int) -> (lines: [StoryLine], events: Set<Int>) {
-      var chosen: Choice = [:]
-      var room = limit + spare - summary.count - faults.count - reserved
-      add([(cited.prefix(1), .brief)], to: &chosen, room: &room)
-      // A marked step needs its details more than the check's tenth witness needs a row.
-      if picture.violation.wrongStep != nil { add([(cited.prefix(1), .usual)], to: &chosen, room: &room) }
-      add([(cited, .brief)], to: &chosen, room: &room)
-      room = max(room - spare, 0)
-      add(priorities, to: &chosen, room: &room)
-      let shown = Set(chosen.keys).union(faults.compactMap(\.event))
-      return (summary + ordered(chosen, faults, marksGapsOf: shown) + ending(after: shown), Set(chosen.keys))
-    }
-    let first = layOut(reserving: 0)
-    let endingCount = ending(after: first.events.union(faults.compactMap(\.event))).count
-    (lines, events) = endingCount == 0 ? first : layOut(reserving: endingCount)
-    skipsEvents = lines.contains { $0.text.hasPrefix(Self.gapMark) }
+    return .row(Text(verbatim: "  @1–\(starts.count)  ") + "\(nodes) start", nil, columns: columns)
   }
 
   /// The events after the last one that is shown, and the cited ones that found no room.
-  private func ending(after shown: Set<Int>) -> [StoryLine] {
+  private func ending(after shown: Set<Int>, cited: ArraySlice<Int>) -> [StoryLine] {
     let last = picture.lastRelevantEvent
-    let next = (shown.max() ?? -1) + 1
     var parts: [Text] = []
-    if next <= last { parts.append("more events, up to #\(last + 1)") }
-    let missing = cited.filter { !shown.contains($0) }.sorted().map { "#\($0 + 1)" }
+    if shown.max() ?? -1 < last { parts.append("more events, up to @\(last + 1)") }
+    let missing = cited.filter { !shown.contains($0) }.sorted().map { "@\($0 + 1)" }
     if !missing.isEmpty { parts.append("the check also cites \(missing.joined(separator: ", "))") }
     guard !parts.isEmpty else { return [] }
     return [.row(Text(verbatim: Self.gapMark + " ") + parts.joined(by: "; "), nil, columns: columns, .grey)]
   }
 
-  // MARK: Both
-
-  private func add(_ priorities: Priorities, to chosen: inout Choice, room: inout Int) {
+  /// - Parameter limit: The lines of all chosen events together.
+  private func add(_ priorities: Priorities, to chosen: inout Choice, atMost limit: Int) {
+    var room = chosen.values.reduce(limit) { $0 - $1.lines.count }
     for (events, detail) in priorities {
       for id in events where detail.rawValue > chosen[id]?.detail.rawValue ?? -1 {
         let lines = writer.lines(of: picture.events[id], detail)
@@ -113,17 +107,16 @@ struct Timeline {
     }
   }
 
-  private func ordered(_ chosen: Choice, _ faults: [FaultRows.Row], marksGapsOf shown: Set<Int>? = nil)
-    -> [StoryLine]
-  {
+  private func ordered(_ chosen: Choice, _ faults: [FaultRows.Row], shown: Set<Int>) -> [StoryLine] {
+    let unlisted = faults.filter { $0.event.flatMap { chosen[$0] } == nil }
     let moments =
-      faults.filter { $0.event.flatMap { chosen[$0] } == nil }.map { (position: $0.position, event: $0.event, lines: [$0.line]) }
+      unlisted.map { (position: $0.position, event: $0.event, lines: [$0.line]) }
       + chosen.map { (position: 3 * $0 + 1, event: Optional($0), lines: $1.lines) }
     return moments.sorted { $0.position < $1.position }.flatMap { moment in
-      guard let shown, let event = moment.event, event > 0 || picture.eventsLeftOut > 0, !shown.contains(event - 1)
-      else { return moment.lines }
       var lines = moment.lines
-      lines[0].text = Self.gapMark + lines[0].text.dropFirst()
+      if let event = moment.event, event + picture.eventsLeftOut > 0, !shown.contains(event - 1) {
+        lines[0].text = Self.gapMark + lines[0].text.dropFirst()
+      }
       return lines
     }
   }

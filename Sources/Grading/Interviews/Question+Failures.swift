@@ -105,6 +105,7 @@ extension Question {
     else { return nil }
     var story = explanation.story(with: try explanation.picture(in: suite))
     (story.again, story.sizes, story.nodeCount, story.maxLines) = (nil, nil, 0, lines)
+    story.spareLines = 1
     return (
       story.lines(columns: columns).map(\.text).reversed().drop(while: \.isEmpty).reversed(), requirement
     )

@@ -307,7 +307,7 @@ extension PlacementRun {
         ) { key, first, other in
           """
           The preference list of key \(key) must be the same everywhere, but it is \(first) on n1 and \
-          \(other) on n\(node), which added the same nodes in a different order.
+          \(other) on n\(node), which reached the same nodes and weights by other additions and removals.
           """
         }
       }

@@ -97,7 +97,7 @@ struct FailureStoryTests {
     var story = try story(PictureWorld.trace(), facts("crashed", kind: .safety, evidence: ""))
     story.outcome = .crashed
     story.message =
-      "the node trapped in handler 6, on n3: Fatal error: Index out of range, Sources/Raft/Raft.swift:8"
+      "the node trapped in a handler of n3: Fatal error: Index out of range, Sources/Raft/Raft.swift:8"
     try expect(story, looksLike: "crashed")
   }
 
@@ -203,7 +203,7 @@ struct FailureStoryTests {
         .lines(columns: columns)
         #expect(lines.count <= FailureStory.mostLines)
         // The command and the path are there to be copied: they are never cut.
-        let told = lines.filter { !$0.text.hasPrefix("again:") && !$0.text.hasPrefix("see:") }
+        let told = lines.filter { !$0.text.contains(/^(again|look|see):/) }
         #expect(told.allSatisfy { $0.text.count <= max(columns, 42) }, "\(told.map(\.text))")
       }
     }

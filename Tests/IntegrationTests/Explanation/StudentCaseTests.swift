@@ -116,11 +116,16 @@ struct StudentCaseTests {
     #expect(output.contains("move src/counting.py into src/raft/"), "\(output)")
   }
 
-  @Test func `An endless loop is not called slow`() throws {
+  @Test func `An endless loop is shrunk and recorded, and is not called slow`() throws {
     let student = try course(of: .endlessLoop)
     let runner = SuiteRunner(program: try student.build(), baseSeed: 0x77)
     let result = runner.run(try student.scenario("1B.agree"), seeds: 1)
-    let explanation = withAbortUnblocked { Explanation(result, runner: runner, effort: .none) }
+    let explanation = withAbortUnblocked {
+      Explanation(result, runner: runner, effort: Shrinker.Effort(events: 100_000), lines: .latest)
+    }
+    let shrunk = try #require(explanation?.shrunk)
+    #expect(shrunk.after.events < shrunk.before.events)
+    #expect(explanation?.run.inspection?.lastLines?.end == .truncated)
     // The message has a measured time, so there is no snapshot.
     let message = try #require(explanation?.run.message?.english)
     #expect(message.contains("probably an endless loop") && !message.contains("slow"), "\(message)")

@@ -79,7 +79,7 @@ struct ProgramEndTests {
     let scenario = scenario { $0.observe = { _, _ in throw Undecided("a checker saw a preview") } }
     let run = runner.inspected(runner.replay(scenario, seed: 1, recorded: .crashed), of: scenario, seed: 1)
     let message = try #require(run.message).english
-    #expect(message.hasPrefix("the node trapped in handler 5, on n2: Precondition failed: too many rounds"))
+    #expect(message.hasPrefix("the node trapped in a handler of n2: Precondition failed: too many rounds"))
     let records = try TraceText.records(run.trace)
     #expect(records.count(where: \.isEvent) == 5)
     #expect(records.last?.text.english.hasPrefix("n2 ← ping (round 3") == true)

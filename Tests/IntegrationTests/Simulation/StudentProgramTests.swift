@@ -66,7 +66,7 @@ struct StudentProgramTests {
     let result = try verdict(heartbeat: .trap)
     #expect(result.outcome == .crashed)
     #expect(result.message?.english.contains("Fatal error: Index out of range") == true)
-    #expect(result.message?.english.contains("on n") == true)
+    #expect(result.message?.english.contains("in a handler of n") == true)
   }
 
   @Test("an endless loop is hung")
@@ -102,7 +102,8 @@ struct StudentProgramTests {
   func storm(takesTime: Bool) throws {
     let result = try verdict(heartbeat: takesTime ? .stormInTime : .stormAtOnce)
     #expect(result.outcome == .failed)
-    #expect(result.message?.english.hasPrefix("Messages come to an end: Over 30,000 handlers") == true)
+    #expect(result.message?.english.hasPrefix("Timers leave the nodes time to rest: Over 30,000 handlers") == true)
+    #expect(result.message?.english.contains("with a delay of \(takesTime ? "0.02" : "0.0") ms") == true)
   }
 
   @Test("a clock and an early exit are named, with what to do instead")

@@ -41,7 +41,7 @@ struct ReplayDebug {
     try Data(run.bytes).write(to: runFile, options: .atomic)
     let debugger = try ProgrammingLanguages.of(program: program).debugger(
       for: DebuggedRun(suite: suite, program: program, file: runFile, failure: failure, handler: handler))
-    return lines(stop, handler, debugger)
+    return lines(stop, debugger)
   }
 
   private func handlerEvent(_ picture: RunPicture, _ id: Int?) -> RunPicture.Event? {
@@ -52,14 +52,14 @@ struct ReplayDebug {
     return picture.handlerEvent(at: event).map { picture.events[$0] }
   }
 
-  private func lines(_ stop: RunPicture.Event?, _ handler: Int, _ debugger: DebuggerInstructions) -> [Text] {
+  private func lines(_ stop: RunPicture.Event?, _ debugger: DebuggerInstructions) -> [Text] {
     var lines: [Text] = [
       "", Screen.paint("This run in a debugger, in one process:", .bold),
       Text(verbatim: "  " + debugger.command),
     ]
     if let stop {
       lines += [
-        "It stops where your code handles event \(stop.id + 1), the run's handler \(handler):",
+        "It stops where your code handles event \(stop.id + 1):",
         "  \(Screen.harmlessLine(stop.words.localized, columns: 76))",
       ]
     }

@@ -23,10 +23,11 @@ extension RunPicture {
     let key =
       requiredEvents + ranked.prefix(Self.maxKeyEvents).filter { $0.score >= Self.minKeyScore }.map(\.id)
     let crashes = events[...lastRelevantEvent].filter { $0.kind == .crash || $0.boot ?? 1 > 1 }
+    let sendersOfFaults = injectedFaults.filter(\.isShownBySender).map(\.event)
     ranking = ranked.map(\.id)
     violation.decisive = Set(
       key + key.compactMap(sender) + violation.lastEvents + (violation.named ?? [])
-        + crashes.suffix(Self.maxKeyEvents).map(\.id)
+        + crashes.suffix(Self.maxKeyEvents).map(\.id) + sendersOfFaults
     ).filter { events[$0].boot != 1 || $0 == violation.event }.sorted()
   }
 

@@ -20,7 +20,7 @@ extension RunPicture {
     violation.wrongStep = event.id
     violation.brokenStep = first
     violation.findings = [
-      "n\(event.node) breaks a rule in #\(event.number): \(first.seen) \(first.rule)"
+      "n\(event.node) breaks a rule in @\(event.number): \(first.seen) \(first.rule)"
     ]
   }
 }

@@ -27,7 +27,7 @@ extension RunEnd {
       let mayBeOfRole = timer.end == .cancelled || timer.end == .crashed && picture.facts.explainer.needsTimer
       return timer.end != .pending && isLongAgo(picture.events[timer.event])
         && picture.facts.earlyStop?.repeats(timer: timer.name, on: timer.node) != true
-        && (!mayBeOfRole || states[timer.node]?.timers.isEmpty == true)
+        && !isReplaced(timer) && (!mayBeOfRole || states[timer.node]?.timers.isEmpty == true)
     }
     // Timers of single requests differ only in their numbers.
     let distinct = stopped.grouped { "\($0.node) \($0.name.filter { !$0.isNumber })" }.map { $0[0] }
@@ -49,6 +49,16 @@ extension RunEnd {
     if !others.isEmpty { text += " (also on \(names(others)))" }
     text += ". " + "The run gets past this failure if that timer keeps running."
     return (text, timer.event)
+  }
+
+  /// Whether another timer of the node has since sent what this one last sent.
+  private func isReplaced(_ timer: TimerHistory) -> Bool {
+    func sends(_ event: RunPicture.Event) -> Set<String?> { Set(event.sends.map(\.label)) }
+    let last = picture.events[timer.event]
+    guard timer.end == .fired, !last.sends.isEmpty else { return false }
+    return handlers.contains {
+      $0.node == timer.node && $0.kind == .timer && $0.id > last.id && !isLongAgo($0) && sends($0) == sends(last)
+    }
   }
 
   /// The suspects first.

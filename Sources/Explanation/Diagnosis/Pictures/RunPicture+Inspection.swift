@@ -15,17 +15,26 @@ extension RunPicture {
     }
     if let last = events.lastIndex(where: \.runsHandler) {
       events[last].notes += inspection.lastWarnings ?? []
-      if facts.endsInHandler, let lines = inspection.lastLines {
-        events[last].lines = table.add(lines, keepsInput: !receivesOwnMessage(events[last]))
+      if facts.endsInHandler, events[last].isInspected != true {
+        attach(input: inspection.lastInput, lines: inspection.lastLines, to: last, &table)
       }
     }
     if events.contains(where: { $0.lines != nil }) { statements = table.statements }
     findOrigins()
   }
 
-  /// Whether an event's input is a message whose sender's inspection has its contents.
-  private func receivesOwnMessage(_ event: Event) -> Bool {
-    event.message != nil && !facts.isGiven(event.from ?? 0)
+  private mutating func attach(
+    input: InspectedValue?, lines: ExecutedLines?, to event: Int, _ table: inout StatementTable
+  ) {
+    if let message = events[event].message, let input { attach(input, toMessage: message) }
+    events[event].lines = lines.map { table.add($0, keepsInput: events[event].message == nil) }
+  }
+
+  private mutating func attach(_ contents: InspectedValue, toMessage message: Int) {
+    let value = contents.payload
+    guard !value.children.isEmpty else { return }
+    messages[message].value = value
+    messages[message].contents = value.text(columns: Self.maxMessageColumns)
   }
 
   private mutating func attach(_ handlers: [Inspection.Handler], to node: Int, _ table: inout StatementTable) {
@@ -51,8 +60,7 @@ extension RunPicture {
       let id = own[handler.number - leftOut - 1]
       events[id].isInspected = true
       events[id].notes += handler.warnings ?? []
-      let keepsInput = !receivesOwnMessage(events[id])
-      events[id].lines = handler.lines.map { table.add($0, keepsInput: keepsInput) }
+      attach(input: handler.input, lines: handler.lines, to: id, &table)
       if !handler.fields.isEmpty {
         events[id].allFieldChanges = before.changes(to: contents.fields)
         events[id].fields = FieldChange.lines(from: before, to: contents.fields, source: events[id].source(ofField:))
@@ -79,11 +87,8 @@ extension RunPicture {
       events[event].effects[position].callers = effect.callers.isEmpty ? nil : effect.callers
       if effect.receiver == 0 {
         for edit in effect.edits { disk.apply(edit) }
-      } else if let message = events[event].effects[position].message,
-        let value = effect.edits.first?.value?.payload, !value.children.isEmpty
-      {
-        messages[message].value = value
-        messages[message].contents = value.text(columns: Self.maxMessageColumns)
+      } else if let message = events[event].effects[position].message, let value = effect.edits.first?.value {
+        attach(value, toMessage: message)
       }
     }
     guard disk != before else { return }

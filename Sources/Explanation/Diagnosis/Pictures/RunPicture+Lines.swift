@@ -9,7 +9,7 @@ extension RunPicture {
     public let end: ExecutedLines.End
     /// In the order in which they began.
     public let rows: [ExecutedLines.Row]
-    /// The request or the message, unless the run has that message's contents.
+    /// The request, or a message that was sent before the first event.
     public let input: String?
     /// The changes of the node's fields, in order.
     @Unstored package var writes: [FieldWrite]? = nil

@@ -41,7 +41,7 @@ public enum SpaceTimeDiagram {
         "isProgress": String(facts.kind == .progress),
         "history": facts.contradiction.map(HistoryDiagram.section) ?? "", "data": data,
         "messages": try PageTemplate.translations(
-          for: ["space-time.js", "node-contents.js"]),
+          for: ["space-time.js", "node-contents.js", "handler-code.js"]),
       ])
   }
 }

@@ -25,6 +25,8 @@ struct CodeListing {
   /// Deeper calls are a recursion, and are never listed.
   private static let maxDepth: Int = 12
   private static let maxIndent: Int = 8
+  private static let maxLinesPerRow: Int = 4
+  private static let minColumns: Int = 10
   /// A longer value is shortened when it appears again.
   private static let maxRepeatedColumns: Int = 24
 
@@ -139,14 +141,18 @@ struct CodeListing {
     let hidesCalls = block.children.contains(where: isHiddenQuery)
     isFolded = isFolded || hidesCalls
     var shown = shownValues
-    let text = Self.text(of: rows[block.row], statement) { value in
+    var row = rows[block.row]
+    // The row in which it began names the exception.
+    let passesException = row.raises == true && rows[block.row + 1..<block.end].contains { $0.raises == true }
+    if passesException { row.result = nil }
+    let text = Self.text(of: row, statement) { value in
       shown.insert(value).inserted ? value : value.cut(toColumns: Self.maxRepeatedColumns)
     }
     shownValues = shown
     if statement.kind != .call {
       let number = String(statement.line)
       let gutter = String(repeating: " ", count: max(0, 4 - number.count)) + number + (hidesCalls ? "+" : " ")
-      append(text, gutter: gutter, at: block.row, rows[block.row].raises == true ? .red : nil)
+      append(passesException ? text + " ✘" : text, gutter: gutter, at: block.row, rows[block.row].raises == true ? .red : nil)
     } else if rows[block.row].depth >= Self.maxDepth {
       append("… deeper calls are not listed", at: block.row, .grey)
     } else if statement.file != file {
@@ -173,8 +179,29 @@ struct CodeListing {
 
   private mutating func append(_ text: Text, gutter: String? = nil, at row: Int, _ colour: Screen.Colour?) {
     let blank = String(repeating: " ", count: 5)
-    lines += StoryLine.wrapped(
-      Text(verbatim: (gutter ?? blank) + margin(of: row)) + text, columns: columns,
-      indent: blank + margin(of: row) + "    ", atMost: folding == .nothing ? 12 : 5, colour)
+    var start = (gutter ?? blank) + margin(of: row)
+    var rest = text.localized[...]
+    // Unlike prose, code has long runs without a space, which must not be cut off.
+    var count = 0
+    while !rest.isEmpty {
+      count += 1
+      let room = max(Self.minColumns, columns - start.displayColumns)
+      var width = 0
+      var part = rest.prefix {
+        width += String($0).displayColumns
+        return width <= room
+      }
+      let hasMore = part.endIndex < rest.endIndex
+      if hasMore, folding != .nothing, count == Self.maxLinesPerRow {
+        isFolded = true
+        return lines.append(.verbatim(start + rest, columns: columns, colour))
+      }
+      if hasMore, let space = part.lastIndex(of: " "), part[space...].count < room / 2 {
+        part = part[..<space]
+      }
+      lines.append(.verbatim(start + part, columns: columns, colour))
+      rest = rest[part.endIndex...].drop { $0 == " " }
+      start = blank + margin(of: row) + "    "
+    }
   }
 }

@@ -16,7 +16,8 @@ struct EventPage {
     if let origin = origin(of: event) { lines.append(row(origin)) }
     for fault in picture.faults where fault.startEvent <= event.id && fault.endEvent ?? .max > event.id {
       let isElsewhere = fault.node != event.node && !fault.links.contains { $0.from == event.node }
-      if code != nil, isElsewhere { continue }
+      // The rows of the messages say what a slow or lossy link did to them.
+      if code != nil, isElsewhere || [.slow, .lossy].contains(fault.kind) { continue }
       lines.append(.row("  active fault: \(fault.story)", nil, columns: columns, .yellow))
     }
     lines += code ?? []
@@ -73,7 +74,7 @@ struct EventPage {
 
   private func effects(of event: RunPicture.Event, showsCallers: Bool) -> [StoryLine] {
     if picture.facts.endsInHandler, event.id == picture.violation.failingEvent {
-      return [row("  the handler did not return, so it had no effects")]
+      return [row("  the run ended here, before any effect")]
     }
     guard !event.effects.isEmpty else { return [.lost, .crash].contains(event.kind) ? [] : [row("  no effects")] }
     var lines = [row("  effects, in order:")]
@@ -111,7 +112,9 @@ struct EventPage {
       "event \(event.id + 1) of \(picture.events.count)",
       Text(verbatim: Milliseconds.words(event.timeMicroseconds)),
     ]
-    if picture.violation.event == event.id, picture.facts.kind != .safety, !picture.facts.endsInHandler {
+    if picture.violation.event == event.id, picture.facts.endsInHandler {
+      parts.append("✘ " + picture.facts.headline)
+    } else if picture.violation.event == event.id, picture.facts.kind == .progress {
       parts.append("✘ up to here: \(picture.facts.headline)")
     } else if picture.violation.event == event.id {
       parts.append("✘ VIOLATED HERE: \(picture.facts.headline)")

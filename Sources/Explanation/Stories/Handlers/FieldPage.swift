@@ -45,7 +45,11 @@ package struct FieldPage {
       let event = picture.events[entry.event]
       lines += writer.heading(of: event)
       lines += rows(entry.fields, source: event.source(ofField:))
-      lines += rows(entry.disk, title: "on the disk: ", source: event.source(ofDisk:))
+      if let first = entry.disk.first, entry.disk == entry.fields {
+        lines += [StoryLine("    the same on the disk")].placed(at: event.source(ofDisk: first.path), columns: columns)
+      } else {
+        lines += rows(entry.disk, title: "on the disk: ", source: event.source(ofDisk:))
+      }
       if entry.fields.isEmpty, entry.disk.isEmpty {
         lines.append(StoryLine("    the same as before the crash", .grey))
       }

@@ -42,7 +42,7 @@ struct ContentsPage {
     let rows = picture.events.prefix(event + 1).flatMap { event in
       picture.subjectChanges(of: event).map { change in
         StoryLine.verbatim(
-          Screen.pad(verbatim: "#\(event.number)", 6) + EventLines.time(event.timeMicroseconds)
+          Screen.pad(verbatim: "@\(event.number)", 6) + EventLines.time(event.timeMicroseconds)
             + "n\(event.node)  \(FieldSummary.text(of: [change], columns: columns - 23))", columns: columns)
       }
     }

@@ -32,12 +32,16 @@ public struct Inspection: Sendable, Codable {
     public fileprivate(set) var effects: [Effect]
     /// Likely mistakes that did not stop the handler, such as reading a causal context as the wrong type; nil if there are none.
     public internal(set) var warnings: [Text]?
+    /// The message that it received, if a provided node sent that.
+    public internal(set) var input: InspectedValue?
     /// The lines that it ran; nil if they were not recorded.
     public internal(set) var lines: ExecutedLines?
   }
 
   /// The first byte of a handler's frame.
   static let frameTag: UInt8 = 30
+  /// The first byte of the frame with a provided node's message.
+  static let inputFrameTag: UInt8 = 36
 
   /// In the order in which each process ran them.
   public var handlers: [Handler] = []
@@ -45,6 +49,8 @@ public struct Inspection: Sendable, Codable {
   public var lastPrints: [String] = []
   /// The warnings of the handler that did not return; nil if there are none.
   public var lastWarnings: [Text]?
+  /// The message that the handler that did not return had received, if a provided node sent that.
+  public var lastInput: InspectedValue?
   /// The lines that the handler that did not return had run; nil if they were not recorded.
   public var lastLines: ExecutedLines?
 

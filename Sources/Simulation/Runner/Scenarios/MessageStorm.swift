@@ -25,32 +25,49 @@ package struct MessageStorm {
   private static let windowMicroseconds = 100_000
   /// A window with so many events may be a part of it, and they show how it goes on.
   private static let busyEvents = 200
+  /// So many timers with a shorter delay than this keep a storm going.
+  private static let minShortTimers: Int = 500
+  private static let shortDelayMicroseconds: Int = 2_000
 
   /// Where it shows, if it is one: in the first of the last windows that were all busy.
   private(set) var place: Place?
   private var windowEnd = 0
   private var eventsInWindow = 0
+  /// How many short timers were set since `place`, and the last of them.
+  private var shortTimers: (count: Int, name: String, microseconds: Int)?
 
   /// Takes in that an event took place, the last one of `place`.
   mutating func see(_ place: Place, at microseconds: Int) {
     if microseconds >= windowEnd {
-      if eventsInWindow < Self.busyEvents { self.place = nil }
+      if eventsInWindow < Self.busyEvents {
+        self.place = nil
+        shortTimers = nil
+      }
       (windowEnd, eventsInWindow) = (microseconds + Self.windowMicroseconds, 0)
     }
     eventsInWindow += 1
     if eventsInWindow == Self.busyEvents, self.place == nil { self.place = place }
   }
 
+  /// Notes a short timer that is set while the nodes are busy.
+  mutating func see(_ record: TraceRecord) {
+    guard place != nil, case .timerSet(let name, let delay) = record, delay < Self.shortDelayMicroseconds else { return }
+    shortTimers = ((shortTimers?.count ?? 0) + 1, name, delay)
+  }
+
   /// - Parameter sent: How many messages of each kind were sent in the whole run.
-  static func violation(sent: [(kind: String, count: Int)]) -> Violation {
+  func violation(sent: [(kind: String, count: Int)]) -> Violation {
+    let handlers: Text =
+      "Over \(AdvanceEnd.handlersOfStorm / 1_000),000 handlers ran within a second of virtual time"
+    if let (count, name, microseconds) = shortTimers, count >= Self.minShortTimers {
+      let rule: Text = "A timer must not fire so often that the nodes never rest. Check its delay and its unit."
+      let delay = String(Double(microseconds) / 1_000)
+      return Violation(
+        Self.requirement.headed("Timers leave the nodes time to rest", rule: rule),
+        seen: "\(handlers). Timer \(name) is set again and again, with a delay of \(delay) ms.")
+    }
     let most = sent.sorted { $0.count > $1.count }.prefix(2).map { "\($0.count) \($0.kind) messages" as Text }
     let messages: Text = most.isEmpty ? "no message was sent" : "\(list(most)) were sent"
-    return Violation(
-      requirement,
-      seen:
-        """
-        Over \(AdvanceEnd.handlersOfStorm / 1_000),000 handlers ran within a second of virtual time, with \
-        no end in sight; \(messages).
-        """)
+    return Violation(Self.requirement, seen: "\(handlers), with no end in sight; \(messages).")
   }
 }

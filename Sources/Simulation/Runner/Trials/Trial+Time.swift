@@ -109,7 +109,7 @@ extension Trial {
           counts.rewind(to: place)
           recording = recording.map { Array($0.prefix(place.recordedBytes)) }
         }
-        throw MessageStorm.violation(sent: counts.sentCounts)
+        throw counts.storm.violation(sent: counts.sentCounts)
       }
     }
   }

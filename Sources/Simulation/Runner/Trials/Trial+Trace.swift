@@ -10,6 +10,11 @@ extension Trial {
     let seesOnlyNews = observe == nil || observesOnlyNews
     var wire = WireReader(batch)
     while let tag = try reader.nextTag(&wire) {
+      if seesOnlyNews, tag == .timerSet, counts.storm.place != nil {
+        counts.recordsSeen += 1
+        counts.storm.see(try reader.record(tag, &wire))
+        continue
+      }
       if seesOnlyNews, let effect = try reader.passEffect(tag, &wire) {
         counts.recordsSeen += 1
         counts.hasSeenFault = counts.hasSeenFault || effect.fate != SendFate.ordinary.rawValue
@@ -51,7 +56,8 @@ extension Trial {
       case .output: showsNextCall = true
       case .delivered, .timerFired, .requested: showsNextCall = false
       case .replied(_, _, let operation, true, let body): replies[operation] = (time, body)
-      case .started, .timerSet, .timerCancelled, .replied, .status, .log, .crashed, .paused, .resumed, .lost,
+      case .timerSet: counts.storm.see(record)
+      case .started, .timerCancelled, .replied, .status, .log, .crashed, .paused, .resumed, .lost,
         .faultChanged, .continued, .weighed, .diskWeighed, .source:
         break
       }

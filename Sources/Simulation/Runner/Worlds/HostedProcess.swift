@@ -34,7 +34,8 @@ public final class HostedProcess {
   private var inspectedBytes: Int = 0
   /// The warnings of the handler that is running.
   private var warnings: [Text] = []
-  /// The lines that the running handler has reported.
+  /// The running handler's message from a provided node, and the lines that it has reported.
+  private var input: InspectedValue?
   private var executedLines: ExecutedLines?
   /// Why LabKit is about to trap.
   private var trapReason: Text?
@@ -154,7 +155,8 @@ public final class HostedProcess {
     let (bytes, isTruncated) = process.capturedPrints
     inspection.lastPrints += Inspection.lines(of: bytes, isTruncated: isTruncated)
     inspection.lastWarnings = inspection.lastWarnings ?? distinctWarnings
-    if executedLines?.end != .returned { inspection.lastLines = inspection.lastLines ?? executedLines }
+    inspection.lastInput = inspection.lastInput ?? input
+    inspection.lastLines = inspection.lastLines ?? executedLines
   }
 
   private var distinctWarnings: [Text]? {
@@ -212,8 +214,14 @@ public final class HostedProcess {
       // Each boot's process counts from 1, but the trace counts all handlers of the node.
       if forks { handler.number = inspectedHandlers.count + 1 }
       (handler.warnings, warnings) = (distinctWarnings, [])
+      handler.input = input.take()
       handler.lines = executedLines.take()
       inspectedHandlers.append(handler)
+      return true
+    case (Inspection.inputFrameTag, .inspection) where inspectedBytes < Self.maxInspectedBytes:
+      inspectedBytes += frame.count + 200
+      var reader = WireReader(frame.dropFirst())
+      input = try InspectedValue(from: &reader)
       return true
     case (ExecutedLines.frameTag, .inspection) where inspectedBytes < Self.maxInspectedBytes:
       inspectedBytes += 4 * frame.count
@@ -244,9 +252,9 @@ public final class HostedProcess {
   private var place: Text {
     if let place = Self.place(ofActivity: process.activity) { return place }
     // After a slow handler has returned, the shared page already names a later one.
-    if let (node, call) = previewed?.handler { return "in handler \(call), on n\(node)" }
+    if let node = previewed?.handler?.node { return "in a handler of n\(node)" }
     guard let call = process.lastCall else { return "in a handler" }
-    return call.call == 0 ? "before its first handler" : "in handler \(call.call), on n\(call.node)"
+    return call.call == 0 ? "before its first handler" : "in a handler of n\(call.node)"
   }
 
   private func trapped(signal: Int32) -> ProgramTrouble {

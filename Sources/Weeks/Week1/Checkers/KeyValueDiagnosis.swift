@@ -37,6 +37,8 @@ package struct KeyValueDiagnosis {
     var violation = violation
     if let lost = uncommittedWrite(before: culprit) {
       violation.addEvidence("\(lost.requestText) was acknowledged, but is not in the committed log.")
+      let equal = writes(to: lost.input.key).last { $0.operation.input == lost.input }
+      if let equal { violation.addEvidence("An equal write of another request is at index \(equal.index).") }
       violation.nodes = responders.filter { $0.operation == lost.id }.map { NodeID($0.node) }
       violation.addWitness(lost)
       return violation.citing(.acknowledgedWritesAreCommitted)

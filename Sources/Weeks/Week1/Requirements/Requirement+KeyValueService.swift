@@ -109,8 +109,8 @@ extension Requirement {
     "acknowledged-writes-are-committed", stage: "1E", title: "Linearizability",
     heading: "Only committed writes are acknowledged", source: "Raft, 8",
     sentence: """
-      Acknowledge a write only when its own entry is applied. Until then, another leader's entry may \
-      replace it at that index.
+      Acknowledge a write only when its own entry is applied. Another leader's entry may replace it, \
+      and an equal write with another session or sequence number is not a retry.
       """)
 
   static let deposedLeaderReplies: Requirement = Requirement(

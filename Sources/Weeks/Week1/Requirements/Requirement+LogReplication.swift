@@ -154,7 +154,8 @@ extension Requirement {
     source: "Raft, Figure 2",
     sentence: """
       A follower advances its commit index only to the leader's commit index or to the last index known \
-      to match the leader's log, whichever is lower.
+      to match the leader's log, whichever is lower. For that, it must store each entry at the index that \
+      the leader gave it.
       """)
 
   static let commitIndexIsWithinLog: Requirement = Requirement(

@@ -91,7 +91,7 @@ extension Requirement {
     "deterministic-placement", stage: "2B", title: "Every process computes the same placement",
     source: "Dynamo, 4.2",
     sentence: """
-      The same nodes must produce the same ring in every process, in whatever order they were added, \
-      so that all nodes agree on a key's replicas.
+      The same nodes and weights must produce the same ring in every process, whatever was added or \
+      removed before and in whatever order, so that all nodes agree on a key's replicas.
       """)
 }

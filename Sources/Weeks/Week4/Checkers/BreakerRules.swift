@@ -52,6 +52,8 @@ public struct BreakerRules: Sendable {
   private var generation = 0
   /// The calls under way, with the state that let them through.
   private var calls: [String: Int] = [:]
+  /// When and why it last opened, and the latest call that has ended since and does not count.
+  private var lastOpening: (time: Int, why: Cause, lateCall: String?)?
   /// How many calls have ended in a later state than the one that let them through.
   public private(set) var lateOutcomes = 0
   /// How often the breaker has opened.
@@ -88,11 +90,11 @@ public struct BreakerRules: Sendable {
     case .halfOpen(_, let succeeded, let probe?):
       let name: Text = probes == 1 ? "the probe" : "probe \(succeeded.count + 1) of \(probes)"
       throw violation(
-        .oneProbeAtATime,
+        .oneProbeAtATime.headed("A breaker opens, and then admits one probe at a time"),
         """
         \(call) was sent to \(service) at \(words(time)), but the breaker must be half-open, and \(probe) \
         (\(name)) is still in flight.
-        """, calls: [call, probe])
+        """ + opening, calls: [call, probe])
     case .halfOpen(let since, let succeeded, nil):
       state = .halfOpen(since: since, succeeded: succeeded, probe: call)
     }
@@ -124,9 +126,9 @@ public struct BreakerRules: Sendable {
       throw violation(
         .halfOpenAdmitsProbe,
         """
-        \(call) to \(service) was rejected at \(self.words(time)), but the breaker has been half-open \
+        \(call) to \(service) was rejected at \(self.words(time)), but the breaker must be half-open \
         since \(self.words(since)). \(words).
-        """, calls: [call, succeeded.last])
+        """ + opening, calls: [call, succeeded.last, lastOpening?.lateCall])
     }
   }
 
@@ -138,6 +140,7 @@ public struct BreakerRules: Sendable {
     guard let generation = calls.removeValue(forKey: call) else { return }
     guard generation == self.generation else {
       lateOutcomes += 1
+      lastOpening?.lateCall = call
       return
     }
     let outcome = Outcome(call: call, isFailure: isFailure, isSlow: isSlow)
@@ -164,6 +167,7 @@ public struct BreakerRules: Sendable {
   private mutating func open(at time: Int, _ why: Cause) {
     change(to: .open(since: time, why: why))
     openings += 1
+    lastOpening = (time, why, nil)
   }
 
   private mutating func halfOpenIfDue(at time: Int) {
@@ -189,6 +193,13 @@ public struct BreakerRules: Sendable {
   }
 
   // MARK: Words
+
+  /// Further sentences on how a half-open breaker came to be so.
+  private var opening: Text {
+    guard let (time, why, lateCall) = lastOpening else { return "" }
+    let late: Text = lateCall.map { " " + "\($0) was sent before that, so its late outcome must not count." } ?? ""
+    return " " + "It had to open at \(words(time)), because \(words(why))." + late
+  }
 
   private func words(_ cause: Cause) -> Text {
     switch (cause, limit) {

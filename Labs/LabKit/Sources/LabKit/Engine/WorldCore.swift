@@ -404,7 +404,7 @@
     }
     let statusBefore = processes[index].status
     result.removeAll()
-    inspector?.willCall()
+    inspector?.willCall(index + 1, event)
     try boxes[index].perform(event, environment, &result)
     inspector?.didCall(
       index + 1, boxes[index].owner, isStart: event.startDisk != nil, disk: processes[index].disk, result)

@@ -103,7 +103,7 @@ public struct NodeProgram {
       event = .request(try reader.array(), token)
     default: throw WireError.malformed(what: "an unknown event", offset: reader.offset)
     }
-    inspection?.inspector.willCall()
+    if let (inspector, node) = inspection { inspector.willCall(node, event) }
     try box.perform(event, environment, &result)
     if let (inspector, node) = inspection {
       inspector.didCall(node, box.owner, isStart: event.startDisk != nil, disk: event.startDisk, result)

@@ -14,6 +14,7 @@ _T = TypeVar("_T")
 _MAX_VALUES = 7
 _ROOM = 160
 _ROOM_OF_LATER_VALUES = 24
+_ROOM_OF_ECHO = 8
 _ROOM_OF_INPUT = 1_500
 _TAKES_INPUT = ("def receive(", "def handle(")
 
@@ -40,6 +41,7 @@ class _Call:
         # Of the running statement: the values of its slots, and what it may change.
         self.objects: dict[int, object] = {}
         self.watched: dict[int, Snapshot] = {}
+        self.latest_text = ""
         self.error: BaseException | None = None
 
 
@@ -128,13 +130,20 @@ class Recorder:
         call = self._stack[-1]
         call.objects[slot] = value
         code, user = self._sites[site].slots[slot]
-        if user is None and value is not self._input:
-            texts = call.row.values.setdefault(slot, [])
-            # The arguments of a constructor say the same.
-            is_constructed = f"{type(value).__name__}(" in code[: code.find("(") + 1]
-            if len(texts) < _MAX_VALUES and not (is_constructed and is_object(value)):
-                text = self._text(value)
-                texts += [text] if text and text != code else []
+        is_obvious = slot == self._sites[site].whole and (value is None or type(value) is bool)
+        # A constructor's arguments say the same as its result.
+        is_constructed = f"{type(value).__name__}(" in code[: code.find("(") + 1] and is_object(value)
+        if user is not None or value is self._input or is_obvious or is_constructed:
+            return value
+        if value is None and ".get(" in code:
+            # What a dictionary does have explains why a key is missing.
+            self._show_objects(call, lambda user: user == slot)
+        texts = call.row.values.setdefault(slot, [])
+        if len(texts) < _MAX_VALUES and (text := self._text(value)) not in ("", code):
+            # Such as `list(x)`, right after `x`.
+            is_echo = text == call.latest_text and len(text) > _ROOM_OF_ECHO and code[-1] == ")"
+            texts += [] if is_echo else [text]
+            call.latest_text = text
         return value
 
     def result(self, value: _T) -> _T:
@@ -170,7 +179,7 @@ class Recorder:
         self._check_writes()
         call = self._stack[-1]
         call.row = self._add_row(site, len(self._stack) - 1)
-        call.objects, call.watched = {}, {}
+        call.objects, call.watched, call.latest_text = {}, {}, ""
 
     def _add_row(self, site: int, depth: int | None = None) -> Row:
         row = Row(site, len(self._stack) if depth is None else depth)
@@ -202,9 +211,13 @@ class Recorder:
         call.error = error
         call.row.has_raised = True
         call.row.result = type(error).__name__
+        self._show_objects(call, lambda user: user not in call.objects)
+
+    def _show_objects(self, call: _Call, is_wanted: Callable[[int], bool]) -> None:
+        """Shows what some expressions have taken their attribute, element or method from."""
         for slot, value in call.objects.items():
             user = self._sites[call.row.site].slots[slot].user
-            if user is not None and user not in call.objects and (text := self._text(value)):
+            if user is not None and is_wanted(user) and (text := self._text(value)):
                 call.row.values[slot] = [text]
 
     def _text(self, value: Any, room: int = _ROOM) -> str:

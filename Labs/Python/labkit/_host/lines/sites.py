@@ -40,6 +40,8 @@ class Site(NamedTuple):
     # The slot after each piece but the last.
     order: list[int]
     slots: list[Slot]
+    # The slot that is the whole condition or statement, where None or a truth value says nothing.
+    whole: int | None = None
     # Whether its result is what it stores, as for `+=`.
     shows_write: bool = False
 

@@ -51,6 +51,7 @@ class Rewriter:
         *parts: str | ast.AST,
         kind: Kind = Kind.STATEMENT,
         variables: Sequence[ast.Name] = (),
+        whole: ast.expr | None = None,
     ) -> int:
         """Adds a site. Its first slots are those of `variables`, which no expression reads."""
         slots = [Slot(name.id) for name in variables]
@@ -63,7 +64,8 @@ class Rewriter:
         pieces, order = cut(*parts)
         for name in variables:
             del vars(name)["slot"]
-        self._sites.append(Site(self._path, line, indent, kind, pieces, order, slots))
+        own = slot_of(whole) if whole else None
+        self._sites.append(Site(self._path, line, indent, kind, pieces, order, slots, own))
         return len(self._sites) - 1
 
     def _reports(self, site: int, variables: Sequence[ast.Name], at: ast.AST) -> list[ast.stmt]:
@@ -120,8 +122,9 @@ class Rewriter:
         variable = node.target if isinstance(node, ast.AugAssign) else None
         variables = [variable] if isinstance(variable, ast.Name) else []
         value = node.value if isinstance(node, _ASSIGNMENTS) else None
+        whole = node.value if isinstance(node, ast.Expr) else None
         kind = Kind.RETURN if isinstance(node, ast.Return) and value else Kind.STATEMENT
-        site = self._site(node.lineno, indent, node, kind=kind, variables=variables)
+        site = self._site(node.lineno, indent, node, kind=kind, variables=variables, whole=whole)
         needs_result = value is not None and slot_of(value) is None and not _is_literal(value)
         node = self._wrapped(site, node)
         if needs_result and isinstance(node, _ASSIGNMENTS) and node.value:
@@ -136,7 +139,7 @@ class Rewriter:
 
     def _branch(self, node: ast.If | ast.While, indent: int, word: str) -> list[ast.stmt]:
         kind = Kind.ITERATION if isinstance(node, ast.While) else Kind.STATEMENT
-        site = self._site(node.lineno, indent, word + " ", node.test, ":", kind=kind)
+        site = self._site(node.lineno, indent, word + " ", node.test, ":", kind=kind, whole=node.test)
         # `at` returns None. The outcome is reported from the branches, because a hook around
         # the condition would take a value's truth twice.
         start = hook("at", site, at=node.test)

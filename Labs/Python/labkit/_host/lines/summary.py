@@ -14,6 +14,8 @@ _MAX_LENGTH = 200
 _MIN_PART_LENGTH = 40
 # Of a longer collection, half as many elements are taken from each end.
 _MAX_ELEMENTS = 12
+_SHORT_TUPLE = 4
+_MIN_ROOM = 12
 
 
 def has_summary(value: object) -> bool:
@@ -43,6 +45,7 @@ def summary(value: Any, room: int = _MAX_LENGTH) -> str:
         return _record(kind, attributes(value), room)
     else:
         text = kind.__name__
+    room = max(room, _MIN_PART_LENGTH)
     return text if len(text) <= room else text[:room] + "…"
 
 
@@ -74,10 +77,12 @@ def _collection(value: Any, room: int) -> str:
     if len(value) > _MAX_ELEMENTS and not is_set:
         half = _MAX_ELEMENTS // 2
         first[half:] = list(islice(reversed(elements), half))[::-1]
+    is_flat = all(type(element) in ATOMS for element in first)
+    is_short = isinstance(value, tuple) and len(value) <= _SHORT_TUPLE and is_flat
     # The latest elements matter most, so the ends take turns, starting with the last.
     shown: dict[int, str] = {}
     for turn in range(len(first)):
-        if room <= 0:
+        if room <= (_MIN_ROOM if turn else 0) and not is_short:
             break
         index = turn // 2 if turn % 2 else len(first) - 1 - turn // 2
         parts = first[index] if is_dict else (first[index],)

@@ -23,6 +23,7 @@ final class Inspector {
   static let firstHandler: Int? = getenv("LAB_INSPECT").flatMap { Int(String(cString: $0)) }
 
   private static let frameTag: UInt8 = 30
+  private static let inputFrameTag: UInt8 = 36
   /// After so many handlers or bytes of frames, no further handler is reported.
   private static let maxHandlers: Int = 24_000
   private static let maxBytes: Int = 24 << 20
@@ -70,8 +71,19 @@ final class Inspector {
     (0..<Self.maxHandlers).contains(calls - (Self.firstHandler ?? 0)) && bytesSent < Self.maxBytes
   }
 
-  func willCall() {
+  func willCall(_ node: Int, _ event: NodeEvent) {
     calls += 1
+    // A provided node's handlers are not reported, so the receiver reports what it sends.
+    if case .message(let slot, _, let sender) = event, isReporting, sender <= configuration.givenNodes,
+      node > configuration.givenNodes
+    {
+      let contents = Self.contents(of: messages.value(slot), from: node)
+      output.writeFrame { frame in
+        frame.byte(Self.inputFrameTag)
+        contents.write(to: &frame)
+        bytesSent += frame.bytes.count
+      }
+    }
     Self.warningsLeft = isReporting ? Self.maxWarningsPerHandler : 0
     handlerStart = clock()
   }
