@@ -388,7 +388,8 @@ let integrationTests: Target = tests(
     "ArgumentParser", "Builds", "Checkers", "Cluster", "CourseFolder", "Curriculum", "Decisions",
     "Diagnosis", "Distribution", "GRDB", "GradePolicy", "GradebookDatabase", "Grader", "HTTPSupport",
     "Intake", "Interviews", "Kafka", "LabKit", "Languages", "Localization", "NIOCore", "NIOHTTP1",
-    "NIOPosix", "Platform", "ProgressDatabase", "Projects", "Runner", "Settings", "SharedRecords", "Shrinking",
+    "NIOPosix", "Platform", "ProgressDatabase", "Projects", "Runner", "Settings", "SharedRecords",
+    "Shrinking",
     "Stories", "StudentCommands", "Submissions", "TerminalOutput", "TestReports", "TestSupport",
     "Verification", "WeekDiagrams", "Weeks", "WorkshopAPI", "WorkshopClient", "WorkshopServer", "lab",
   ], exclude: ["Hostile/Nodes", "Hostile/Submissions"])
@@ -411,7 +412,8 @@ let package = Package(
     program(
       "lab",
       [
-        "ArgumentParser", "Builds", "Charts", "Checkers", "Cluster", "CourseFolder", "Curriculum", "Diagnosis",
+        "ArgumentParser", "Builds", "Charts", "Checkers", "Cluster", "CourseFolder", "Curriculum",
+        "Diagnosis",
         "Decisions", "Distribution", "Exports", "GradePolicy", "GradebookDatabase", "Grader", "Histories",
         "Intake", "Interviews", "Kafka", "Languages", "Localization", "ModelChecker", "Platform",
         "ProgressDatabase", "Projects", "Rosters", "Runner", "SQLiteSupport", "Settings", "SharedRecords",

@@ -16,8 +16,10 @@ struct EffectList {
     let effects = picture.effects(ofHandler: event)
     self.effects = effects
     let broken = event.id == picture.violation.wrongStep ? picture.violation.brokenStep?.effect : nil
-    let isCited = picture.violation.cited?.contains(event.id) == true && event.meaning?.consequences.isEmpty != false
-    main = broken.flatMap { effects.dropFirst($0).first } ?? Self.main(of: effects, in: picture, isCited: isCited)
+    let isCited =
+      picture.violation.cited?.contains(event.id) == true && event.meaning?.consequences.isEmpty != false
+    main =
+      broken.flatMap { effects.dropFirst($0).first } ?? Self.main(of: effects, in: picture, isCited: isCited)
   }
 
   var isEmpty: Bool { effects.isEmpty }
@@ -114,7 +116,9 @@ struct EffectList {
   }
 
   /// The reply or output that the checker cites, or else the effect that mentions a subject, goes to the wrong node or was lost.
-  private static func main(of effects: [RunPicture.Effect], in picture: RunPicture, isCited: Bool) -> RunPicture.Effect? {
+  private static func main(of effects: [RunPicture.Effect], in picture: RunPicture, isCited: Bool)
+    -> RunPicture.Effect?
+  {
     let visible = effects.filter { [.send, .reply, .output].contains($0.kind) }
     let cited = Set(
       picture.operations.filter(\.isConcerned).flatMap(\.requests).map { picture.events[$0].operation })

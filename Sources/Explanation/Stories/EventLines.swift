@@ -36,7 +36,8 @@ package struct EventLines {
   func heading(of event: RunPicture.Event) -> [StoryLine] {
     var event = event
     event.meaning = nil
-    return headline(of: event, end: "", atMost: 3, nil, showsContents: true) + (event.isInterrupted == true ? notes(of: event, atMost: 1) : [])
+    return headline(of: event, end: "", atMost: 3, nil, showsContents: true)
+      + (event.isInterrupted == true ? notes(of: event, atMost: 1) : [])
   }
 
   func lines(of event: RunPicture.Event, _ detail: Detail) -> [StoryLine] {
@@ -67,7 +68,8 @@ package struct EventLines {
     let room = columns - (line.text + " → " + rest).displayColumns
     let text = FieldSummary.text(of: [first], columns: columns)
     // The end of a path may stand for it, but the values are whole.
-    let shortest = text.displayColumns - first.path.text.displayColumns + (first.path.keys.last ?? "").displayColumns + 1
+    let shortest =
+      text.displayColumns - first.path.text.displayColumns + (first.path.keys.last ?? "").displayColumns + 1
     let isShortened = first.before != nil && first.after != nil && shortest <= room
     if text.displayColumns <= room || isShortened { line.text += " → " + text.end(inColumns: room) + rest }
   }
@@ -76,7 +78,10 @@ package struct EventLines {
     event.notes.prefix(count).flatMap { indented("! \($0)", atMost: 3, .yellow) }
   }
 
-  private func headline(of event: RunPicture.Event, end: Text, atMost count: Int, _ colour: Screen.Colour?, showsContents: Bool = false)
+  private func headline(
+    of event: RunPicture.Event, end: Text, atMost count: Int, _ colour: Screen.Colour?,
+    showsContents: Bool = false
+  )
     -> [StoryLine]
   {
     func text(messageColumns: Int) -> Text {
@@ -154,7 +159,8 @@ package struct EventLines {
     } else if !hasConsequences, picture.violation.cited?.contains(event.id) == true {
       parts = effects.outputs
     }
-    parts += effects.sends(onlyWithFaults: hasConsequences || !parts.isEmpty || !isOrdinary).map { [$0] } ?? []
+    parts +=
+      effects.sends(onlyWithFaults: hasConsequences || !parts.isEmpty || !isOrdinary).map { [$0] } ?? []
     if !parts.isEmpty { return (hasConsequences ? "; " : " → ") + parts.joined(by: "; ") }
     guard isOrdinary, !hasConsequences else { return "" }
     let isIgnored = effects.isEmpty && event.isInspected == true && event.fieldChanges.isEmpty

@@ -78,7 +78,8 @@ public struct FailureStory: Sendable {
     let foot = verdict(columns: columns) + markedStep(columns: columns) + commands
     guard outcome != .notImplemented else { return (foot, []) }
     let headCount = introduction(columns: columns, skipsEvents: picture != nil).count
-    let room = max(spareLines + 1, (isReplayed ? Self.maxReplayedLines : maxLines) - headCount - foot.count - 1)
+    let room = max(
+      spareLines + 1, (isReplayed ? Self.maxReplayedLines : maxLines) - headCount - foot.count - 1)
     let (body, timeline) = body(columns: columns, atMost: room)
     let head = introduction(columns: columns, skipsEvents: timeline?.skipsEvents == true)
     return (head + body + (body.isEmpty ? [] : [StoryLine()]) + foot, timeline?.events ?? [])
@@ -88,7 +89,9 @@ public struct FailureStory: Sendable {
 
   private func body(columns: Int, atMost limit: Int) -> (lines: [StoryLine], timeline: Timeline?) {
     if let parting, let sides = SideBySide(columns: columns) {
-      return (PartingRuns(parting: parting, sides: sides, columns: columns).lines(atMost: limit - spareLines), nil)
+      return (
+        PartingRuns(parting: parting, sides: sides, columns: columns).lines(atMost: limit - spareLines), nil
+      )
     }
     guard let picture, outcome != .nonDeterministic else { return ([], nil) }
     let last = outcome == .failed || outcome == .notExercised ? nil : LastHandler(picture)
@@ -108,9 +111,12 @@ public struct FailureStory: Sendable {
 
   /// The step rule that the marked step breaks. It stands here, so that it does not scroll away.
   private func markedStep(columns: Int) -> [StoryLine] {
-    guard let event = picture?.violation.wrongStep, let broken = picture?.violation.brokenStep else { return [] }
+    guard let event = picture?.violation.wrongStep, let broken = picture?.violation.brokenStep else {
+      return []
+    }
     return StoryLine.wrapped(
-      Text(verbatim: "@\(event + 1) ◀ ") + "\(broken.seen) \(broken.rule)", columns: columns, indent: "  ", atMost: 4, .red)
+      Text(verbatim: "@\(event + 1) ◀ ") + "\(broken.seen) \(broken.rule)", columns: columns, indent: "  ",
+      atMost: 4, .red)
   }
 
   /// What a run said that broke no requirement, and the values on the line that raised an exception.
@@ -120,19 +126,23 @@ public struct FailureStory: Sendable {
       message = [parting.introduction, parting.advice].joined(by: "\n")
     }
     var values: [StoryLine] = []
-    if let row = picture?.events.last(where: \.runsHandler)?.raisingRow, row.values.contains(where: { !$0.isEmpty }),
+    if let row = picture?.events.last(where: \.runsHandler)?.raisingRow,
+      row.values.contains(where: { !$0.isEmpty }),
       let statement = picture?.statements?[row.statement]
     {
       var row = row
       row.result = nil
       values = StoryLine.wrapped(
-        "With its «values»: " + CodeListing.text(of: row, statement), columns: columns, indent: "    ", atMost: 4, .bold)
+        "With its «values»: " + CodeListing.text(of: row, statement), columns: columns, indent: "    ",
+        atMost: 4, .bold)
     }
-    return ReportLines.lines(of: sources.locating(in: message.localized), afterCalls: values, columns: columns, atMost: limit)
+    return ReportLines.lines(
+      of: sources.locating(in: message.localized), afterCalls: values, columns: columns, atMost: limit)
   }
 
   private func verdict(columns: Int) -> [StoryLine] {
-    let limit = isReplayed ? Self.maxReplayedLines / 2 : Self.maxVerdictLines - markedStep(columns: columns).count
+    let limit =
+      isReplayed ? Self.maxReplayedLines / 2 : Self.maxVerdictLines - markedStep(columns: columns).count
     guard let facts = picture?.facts, outcome == .failed else {
       return [StoryLine("\(scenario) \(outcome.text(isAuthorsMistake: isAuthorsMistake))", .red)]
         + report(columns: columns, atMost: limit - 1)
@@ -150,7 +160,8 @@ public struct FailureStory: Sendable {
       end += StoryLine.wrapped(text, columns: columns, indent: "  ", atMost: 5, .bold)
     }
     return title
-      + StoryLine.wrapped(facts.evidence, columns: columns, atMost: max(4, limit - title.count - end.count)) + end
+      + StoryLine.wrapped(facts.evidence, columns: columns, atMost: max(4, limit - title.count - end.count))
+      + end
   }
 
   // MARK: Which run it is, and what next
@@ -190,7 +201,9 @@ public struct FailureStory: Sendable {
     var lines: [StoryLine] = []
     if let again { lines.append(StoryLine("again:  \(again)")) }
     let replay = failure.map { ReplayCommands(failure: $0, isWhole: isWhole) }
-    if outcome != .nonDeterministic, let picture, let question = replay?.firstQuestion(about: picture) { lines.append(StoryLine(question)) }
+    if outcome != .nonDeterministic, let picture, let question = replay?.firstQuestion(about: picture) {
+      lines.append(StoryLine(question))
+    }
     if let replay, again == nil { lines += otherViews(replay) }
     if let pictureFile { lines.append(StoryLine("see:    \(pictureFile), in a browser")) }
     if let historyFile {
@@ -204,6 +217,8 @@ public struct FailureStory: Sendable {
     guard isReplayed, outcome == .failed else { return [walk] }
     // The nearest run that does not fail is the same but for a fault.
     let compare = StoryLine("why:    \(replay.start) --compare, beside the nearest run that does not fail")
-    return (isComparable ? [compare] : []) + [walk, StoryLine("stop:   \(replay.start) --debug, in a debugger")]
+    return (isComparable ? [compare] : []) + [
+      walk, StoryLine("stop:   \(replay.start) --debug, in a debugger"),
+    ]
   }
 }

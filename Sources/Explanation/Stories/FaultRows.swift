@@ -29,11 +29,15 @@ struct FaultRows {
   func selection(atMost limit: Int) -> (summary: [StoryLine], rows: [Row]) {
     let listed = faults.suffix(faults.count > limit ? limit - 1 : limit).map(row)
     let others = faults.dropLast(listed.count).grouped(by: \.text).map { alike -> Text in
-      let moments = alike.map { $0.isEvent || $0.followsEvent ? "@\($0.event + 1)" : "\($0.microseconds / 1_000) ms" }
+      let moments = alike.map {
+        $0.isEvent || $0.followsEvent ? "@\($0.event + 1)" : "\($0.microseconds / 1_000) ms"
+      }
       return alike[0].text + Text(verbatim: " (\(moments.joined(separator: ", ")))")
     }
     guard !others.isEmpty else { return ([], listed) }
-    return ([.row("Faults not shown below: \(others.joined(by: "; "))", nil, columns: columns, .yellow)], listed)
+    return (
+      [.row("Faults not shown below: \(others.joined(by: "; "))", nil, columns: columns, .yellow)], listed
+    )
   }
 
   private func row(of fault: InjectedFault) -> Row {

@@ -27,7 +27,8 @@ struct LastHandler {
     let marked = [picture.violation.wrongStep].compactMap(\.self)[...]
     let sender = [picture.sender(of: last.id)].compactMap(\.self)[...]
     return [
-      ([last.id], .full), (marked, .usual), (lastChangesOfUsedFields, .usual), (sender, .brief), (latest, .brief),
+      ([last.id], .full), (marked, .usual), (lastChangesOfUsedFields, .usual), (sender, .brief),
+      (latest, .brief),
       (marked, .full), (latest.prefix(2) + sender + latest, .usual),
     ]
   }
@@ -38,7 +39,8 @@ struct LastHandler {
 
   private var lastChangesOfUsedFields: ArraySlice<Int> {
     guard let row = last.raisingRow, let statement = picture.statements?[row.statement] else { return [] }
-    let names = Set(statement.pieces.joined().split { !$0.isLetter && !$0.isNumber && $0 != "_" }.map(String.init))
+    let names = Set(
+      statement.pieces.joined().split { !$0.isLetter && !$0.isNumber && $0 != "_" }.map(String.init))
     let earlier = earlierEvents
     let changes = names.compactMap { name in
       earlier.last { $0.fieldChanges.contains { $0.path.container.contains(name) } }?.id

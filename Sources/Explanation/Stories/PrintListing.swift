@@ -44,7 +44,8 @@ public enum PrintListing {
 
   private static func line(_ print: Print) -> StoryLine {
     .verbatim(
-      Screen.pad(verbatim: "@\(print.event.number)", 6) + EventLines.time(print.event.timeMicroseconds) + "n\(print.event.node)  \(print.text)",
+      Screen.pad(verbatim: "@\(print.event.number)", 6) + EventLines.time(print.event.timeMicroseconds)
+        + "n\(print.event.node)  \(print.text)",
       columns: maxColumns)
   }
 

@@ -27,7 +27,9 @@ struct RepeatedRound {
     let steps = (telling.isEmpty ? own : telling).grouped { "\($0.trigger) \($0.label) \($0.sends)" }.map(
       Self.text)
     guard !steps.isEmpty else {
-      guard stop.round.allSatisfy({ $0.sends.isEmpty || $0.nodes.allSatisfy(facts.isGiven) }) else { return [] }
+      guard stop.round.allSatisfy({ $0.sends.isEmpty || $0.nodes.allSatisfy(facts.isGiven) }) else {
+        return []
+      }
       return [
         .row("Your nodes do nothing more until the deadline at \(deadline) ms.", nil, columns: columns, .bold)
       ]

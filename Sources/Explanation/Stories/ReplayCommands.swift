@@ -25,16 +25,22 @@ package struct ReplayCommands: Sendable {
       return "field:  \(field(query)), for its history"
     }
     // Nothing happens when a deadline passes, so the question is what the stuck nodes did last.
-    let lastAction = !isMarked && picture.facts.kind == .progress ? Self.lastAction(in: picture) : nil
+    let citesNothing = picture.violation.failingEvent == nil && picture.facts.witnesses.isEmpty
+    let isStuck = picture.facts.kind == .progress || picture.facts.kind == .safety && citesNothing
+    let lastAction = !isMarked && isStuck ? Self.lastAction(in: picture) : nil
     let candidates = [lastAction].compactMap(\.self) + picture.requiredEvents + (picture.ranking ?? [])
-    let event = candidates.map { picture.events[$0] }.first { $0.runsHandler && picture.isHandledByStudent($0) }
+    let event = candidates.map { picture.events[$0] }.first {
+      $0.runsHandler && picture.isHandledByStudent($0)
+    }
     return event.map { "look:   \(at($0.number)), for that handler" }
   }
 
   private static func lastAction(in picture: RunPicture) -> Int? {
     let blamed = picture.facts.blamedNodes?.first
     let events = picture.events.filter { picture.isHandledByStudent($0) && blamed ?? $0.node == $0.node }
-    let change = events.last { !$0.changes.isEmpty && picture.endMicroseconds - $0.timeMicroseconds < recentMicroseconds }
+    let change = events.last {
+      !$0.changes.isEmpty && picture.endMicroseconds - $0.timeMicroseconds < recentMicroseconds
+    }
     return (change ?? events.last { !$0.sends.isEmpty })?.id
   }
 }

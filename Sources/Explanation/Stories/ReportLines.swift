@@ -7,7 +7,9 @@ enum ReportLines {
   /// The report in at most `limit` lines. Of a long list of calls, whole calls are left out at its start.
   ///
   /// - Parameter afterCalls: Lines that belong to the last call.
-  static func lines(of report: String, afterCalls: [StoryLine], columns: Int, atMost limit: Int) -> [StoryLine] {
+  static func lines(of report: String, afterCalls: [StoryLine], columns: Int, atMost limit: Int)
+    -> [StoryLine]
+  {
     // A call is indented once, and its code twice.
     var parts: [(isCall: Bool, lines: [StoryLine])] = []
     for line in report.split(separator: "\n") {

@@ -35,7 +35,8 @@ public struct RunComparison: Sendable {
     guard let fault = failing.faults.first(where: { $0.isProbe != true && !others.contains(Key($0)) }) else {
       return "one of the faults"
     }
-    return "this fault, at \(Milliseconds.words(fault.startMicroseconds)): \(fault.story)"
+    return
+      "this fault, at \(Milliseconds.words(fault.startMicroseconds)): \(fault.story(nodeCount: failing.facts.nodeCount))"
   }
 
   private struct Key: Hashable {

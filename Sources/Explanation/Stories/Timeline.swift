@@ -53,7 +53,9 @@ struct Timeline {
   /// The events that the verdict rests on. The row of a cited reply says which request it answers.
   private var cited: ArraySlice<Int> {
     let required = picture.requiredEvents
-    let answered = picture.operations.filter { $0.isConcerned && $0.replies.contains(where: required.contains) }
+    let answered = picture.operations.filter {
+      $0.isConcerned && $0.replies.contains(where: required.contains)
+    }
     let requests = Set(answered.flatMap(\.requests)).subtracting(answered.flatMap(\.replies))
     return required.filter { picture.events[$0].kind != .crash && !requests.contains($0) }[...]
   }
@@ -63,7 +65,9 @@ struct Timeline {
     let all = picture.events[...picture.lastRelevantEvent].map(\.id)
     let limit = room.usual + room.spare + (all.count <= Self.maxEventsOfShortRun ? room.state : 0)
     guard picture.eventsLeftOut == 0, all.count <= limit + picture.facts.nodeCount else { return false }
-    let starts = all.prefix { picture.events[$0].boot == 1 && picture.events[$0].notes.isEmpty && chosen[$0] == nil }
+    let starts = all.prefix {
+      picture.events[$0].boot == 1 && picture.events[$0].notes.isEmpty && chosen[$0] == nil
+    }
     let head = starts.count > 1 ? [row(ofStarts: starts)] : []
     let listed = all.dropFirst(head.isEmpty ? 0 : starts.count)
     let faults = FaultRows(picture, columns: columns).besideEveryEvent

@@ -44,7 +44,8 @@ struct ReplayCommand: ParsableCommand {
 
   func validate() throws {
     if let field, FieldQuery(field) == nil {
-      throw ValidationError(translating: "--field takes a field's name, such as n2.log, not \"\(Screen.harmless(field))\"")
+      throw ValidationError(
+        translating: "--field takes a field's name, such as n2.log, not \"\(Screen.harmless(field))\"")
     }
     if field != nil, at != nil || step || debug || compare {
       throw ValidationError(translating: "--field cannot be used with --at, --step, --debug or --compare")

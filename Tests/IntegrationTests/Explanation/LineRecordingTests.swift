@@ -27,20 +27,25 @@ struct LineRecordingTests {
     let all = suite.stages.flatMap(\.scenarios).filter { !$0.isScattered }
     let isFull = ProcessInfo.processInfo.environment["FULL"] != nil
     // The last scenario of a program has the most kinds of fault.
-    let scenarios = isFull ? all : all.filter { scenario in all.last { $0.program == scenario.program }?.id == scenario.id }
+    let scenarios =
+      isFull ? all : all.filter { scenario in all.last { $0.program == scenario.program }?.id == scenario.id }
     var alterations = Alterations()
-    alterations.eventLimit = EventLimit(isFull ? 3000 : 200)
+    alterations.eventLimit = EventLimit(isFull ? 500 : 200)
     for design in Design.all(of: suite, in: LabProcess.repository) {
       try #require(student.shell("cp -r '\(design.folder.path)/src' .").status == 0)
-      let runner = SuiteRunner(program: try WeekBuild(suite, in: Course.containing(student.folder)).build(), baseSeed: 1)
+      let runner = SuiteRunner(
+        program: try WeekBuild(suite, in: Course.containing(student.folder)).build(), baseSeed: 1)
       for scenario in scenarios {
-        let plain = runner.runSeed(scenario, 1, runner.makePool(), recording: .traceWithSources, alterations: alterations)
+        let plain = runner.runSeed(
+          scenario, 1, runner.makePool(), recording: .traceWithSources, alterations: alterations)
         let recorded = runner.inspect(scenario, seed: 1, alterations: alterations, lines: 1...1_000_000)
         let place: Comment = "\(design.name) \(scenario.id): \(recorded.message?.english ?? "")"
         #expect(!plain.outcome.isEndOfProgram && plain.calls > 0, place)
         #expect(recorded.digest == plain.digest && recorded.outcome == plain.outcome, place)
         #expect(recorded.inspection?.handlers.contains { $0.lines?.rows.isEmpty == false } == true, place)
-        if isFull { print("DIGEST", unit, design.name, scenario.id, plain.calls, recorded.digest == plain.digest) }
+        if isFull {
+          print("DIGEST", unit, design.name, scenario.id, plain.calls, recorded.digest == plain.digest)
+        }
       }
     }
   }

@@ -84,12 +84,15 @@ struct ReplayViewTests {
     let node = try #require(handler.firstMatch(of: /(n\d) receives/)).1
     let history = try lab(["replay", "--field", "\(node).open"])
     #expect(history.contains(/(?s)broadcast\.py:19\n.*broadcast\.py:28\n.*broadcast\.py:44\n/), "\(history)")
-    let steps = try LabProcess.shell("printf 'c\\nw open\\n' | '\(LabProcess.executable.path)' replay --step --at \(number)", in: folder)
-    #expect(steps.output.contains("✘ raises KeyError") && steps.output.contains("The history of \(node).open:"))
+    let steps = try LabProcess.shell(
+      "printf 'c\\nw open\\n' | '\(LabProcess.executable.path)' replay --step --at \(number)", in: folder)
+    #expect(
+      steps.output.contains("✘ raises KeyError") && steps.output.contains("The history of \(node).open:"))
 
     #expect(try lab(["replay", "--at", "9999"], status: 64).contains("they are 1 to \(number)"))
     #expect(try lab(["replay", "--field", "\(node).opn"], status: 64).contains("keys are: peers, open"))
-    let shared = try String(contentsOf: folder.appendingPathComponent("../.lab/last-failure.json"), encoding: .utf8)
+    let shared = try String(
+      contentsOf: folder.appendingPathComponent("../.lab/last-failure.json"), encoding: .utf8)
     #expect(shared.contains("nodeCount") && !shared.contains("onerror"), "a shared diagram has no code")
 
     let page = folder.appendingPathComponent(String(try #require(screen.firstMatch(of: /see: +(\S+),/)).1))

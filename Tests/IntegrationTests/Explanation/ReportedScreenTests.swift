@@ -21,16 +21,19 @@ struct ReportedScreenTests {
     let shown: [String]
   }
 
-  private static let folder = LabProcess.repository.appendingPathComponent("Tests/Explanation/ReportedScreens")
+  private static let folder = LabProcess.repository.appendingPathComponent(
+    "Tests/Explanation/ReportedScreens")
 
   private static func reports() throws -> [Report] {
-    try String(contentsOf: folder.appendingPathComponent("reported.tsv"), encoding: .utf8).split(separator: "\n")
-      .dropFirst().map { row in
-        let cells = row.split(separator: "\t").map(String.init)
-        return Report(
-          testDescription: cells[0], start: cells[1], setup: cells[2],
-          commands: cells[3].components(separatedBy: "; "), shown: Array(cells[4...]))
-      }
+    try String(contentsOf: folder.appendingPathComponent("reported.tsv"), encoding: .utf8).split(
+      separator: "\n"
+    )
+    .dropFirst().map { row in
+      let cells = row.split(separator: "\t").map(String.init)
+      return Report(
+        testDescription: cells[0], start: cells[1], setup: cells[2],
+        commands: cells[3].components(separatedBy: "; "), shown: Array(cells[4...]))
+    }
   }
 
   @Test(arguments: try reports())
@@ -40,7 +43,8 @@ struct ReportedScreenTests {
     let environment = [
       "C": try cases.location().path, "D": try drafts.location().path + "/" + unit,
       "S": LabProcess.repository.path + "/Solutions", "COLUMNS": "80",
-      "PATH": LabProcess.executable.deletingLastPathComponent().path + ":" + (ProcessInfo.processInfo.environment["PATH"] ?? ""),
+      "PATH": LabProcess.executable.deletingLastPathComponent().path + ":"
+        + (ProcessInfo.processInfo.environment["PATH"] ?? ""),
     ]
     let setup = try LabProcess.shell(
       """
@@ -53,11 +57,13 @@ struct ReportedScreenTests {
       if command == "the footer's" {
         command = String(try #require(transcript.firstMatch(of: /(?:look|field): +(lab replay [^,]+),/)).1)
       }
-      let result = try LabProcess.shell(command, in: course.appendingPathComponent(unit), environment: environment)
+      let result = try LabProcess.shell(
+        command, in: course.appendingPathComponent(unit), environment: environment)
       #expect(result.status == 1, "\(command): \(result.errors)")
       // The table and the points have measured times.
       let lines = result.output.components(separatedBy: "\n")
-      let start = command.hasPrefix("lab test") ? lines.firstIndex { $0.contains(/^(\d|shrunk).* nodes?\b/) } : 0
+      let start =
+        command.hasPrefix("lab test") ? lines.firstIndex { $0.contains(/^(\d|shrunk).* nodes?\b/) } : 0
       let screen = lines[(start ?? 0)...].prefix { !$0.hasPrefix("see: ") }
       #expect(screen.allSatisfy { $0.count <= 80 })
       transcript += "$ \(command)\n" + screen.joined(separator: "\n") + "\n"

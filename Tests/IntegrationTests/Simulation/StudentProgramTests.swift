@@ -102,7 +102,8 @@ struct StudentProgramTests {
   func storm(takesTime: Bool) throws {
     let result = try verdict(heartbeat: takesTime ? .stormInTime : .stormAtOnce)
     #expect(result.outcome == .failed)
-    #expect(result.message?.english.hasPrefix("Timers leave the nodes time to rest: Over 30,000 handlers") == true)
+    #expect(
+      result.message?.english.hasPrefix("Timers leave the nodes time to rest: Over 30,000 handlers") == true)
     #expect(result.message?.english.contains("with a delay of \(takesTime ? "0.02" : "0.0") ms") == true)
   }
 

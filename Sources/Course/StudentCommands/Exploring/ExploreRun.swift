@@ -112,7 +112,8 @@ package struct ExploreRun {
     _ found: PlanResult.Counterexample, of scenario: Scenario, in suite: Suite, _ runner: SuiteRunner,
     _ screen: TestScreen
   ) throws -> Int64? {
-    let run = runner.inspected(found.run, of: scenario, seed: seed, alterations: found.alterations, lines: .latest)
+    let run = runner.inspected(
+      found.run, of: scenario, seed: seed, alterations: found.alterations, lines: .latest)
     var result = ScenarioResult(scenario: scenario, outcome: run.outcome)
     (result.failingSeed, result.message, result.violation) = (seed, run.message, run.violation)
     result.nodeCount = SuiteRunner.configuration(scenario, seed: seed, alterations: found.alterations).nodes

@@ -87,12 +87,16 @@ package struct Replay {
       let debugger = ReplayDebug(
         course: course, suite: failure.suite, scenario: failure.scenario, program: program,
         failure: failure.number)
-      for line in try debugger.prepare(result, picture, event: event.map(questions.event)) { Screen.say(line) }
+      for line in try debugger.prepare(result, picture, event: event.map(questions.event)) {
+        Screen.say(line)
+      }
     case .story:
       let prints = picture.map(PrintListing.foldedLines) ?? []
       Screen.say(prints.isEmpty ? [] : [StoryLine()] + prints)
       guard result.outcome != .passed else { return result }
-      let page = try picture.map { try pictures.keep($0, result, failure.alterations, failure: failure.number) }
+      let page = try picture.map {
+        try pictures.keep($0, result, failure.alterations, failure: failure.number)
+      }
       let history = try pictures.keepHistory(of: result, failure.scenario, failure: failure.number)
       tell(
         failure, runner, result, picture, page, history, in: course)
@@ -101,14 +105,17 @@ package struct Replay {
   }
 
   /// The handlers whose lines the view shows.
-  private func recordedLines(of run: SuiteRunner.SeedResult, _ failure: RecordedFailure) throws -> LineRecording? {
+  private func recordedLines(of run: SuiteRunner.SeedResult, _ failure: RecordedFailure) throws
+    -> LineRecording?
+  {
     switch view {
     case .story: return run.outcome == .passed ? nil : .latest
     case .field, .steps: return .all
     case .debugger, .comparison: return nil
     case .handler(let event, _):
       let facts = RunFacts(
-        suite: failure.suite, scenario: failure.scenario, seed: failure.seed, alterations: failure.alterations,
+        suite: failure.suite, scenario: failure.scenario, seed: failure.seed,
+        alterations: failure.alterations,
         result: run)
       return try RunPicture.ownHandler(atEvent: event, trace: run.trace, about: facts).map { .handler($0) }
     }
@@ -126,7 +133,8 @@ package struct Replay {
     let runner = SuiteRunner(program: tiers.unoptimised, baseSeed: failure.seed, mode: mode, tiers: tiers)
     let progress = ProgressLine()
     progress.begin("shrinking \(failure.scenario.id); Ctrl-C shows the best run so far")
-    var shrinker = Shrinker(runner, failure.scenario, seed: failure.seed, effort: .standard, outcome: failure.outcome)
+    var shrinker = Shrinker(
+      runner, failure.scenario, seed: failure.seed, effort: .standard, outcome: failure.outcome)
     shrinker.defersInterrupt = true
     let run = shrinker.shrink(from: start)
     progress.erase()

@@ -41,6 +41,7 @@ struct ReplayQuestions {
 
   private func warnIfUnrepeatable() {
     guard failure.scenario.isScattered else { return }
-    Screen.note("No two runs of this scenario need be alike, so the events may differ from the last screen's.")
+    Screen.note(
+      "No two runs of this scenario need be alike, so the events may differ from the last screen's.")
   }
 }

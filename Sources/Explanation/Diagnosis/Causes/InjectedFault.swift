@@ -32,8 +32,10 @@ extension RunPicture {
       $0.isProbe != true && ![.slow, .lossy].contains($0.kind) && $0.startEvent <= lastRelevantEvent
     }
     let lasting = spans.map { span in
-      let text: Text = span.kind == .crashed ? "n\(span.node ?? 0) crashes" : span.story
-      let isEvent = [.crashed, .paused].contains(span.kind) && [.crash, .pause].contains(events[span.startEvent].kind)
+      let text: Text =
+        span.kind == .crashed ? "n\(span.node ?? 0) crashes" : span.story(nodeCount: facts.nodeCount)
+      let isEvent =
+        [.crashed, .paused].contains(span.kind) && [.crash, .pause].contains(events[span.startEvent].kind)
       return InjectedFault(
         event: span.startEvent, microseconds: span.startMicroseconds, text: text,
         endMicroseconds: span.endMicroseconds, isEvent: isEvent)

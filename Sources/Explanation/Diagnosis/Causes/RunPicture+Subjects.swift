@@ -69,7 +69,8 @@ extension RunPicture {
 
   /// The first subject, if a node has changed something that it stores under that name.
   package func subjectField(on node: Int) -> FieldQuery? {
-    guard let subject = subjects.first, !subject.isNumber, let query = FieldQuery(node: node, keys: [subject.name])
+    guard let subject = subjects.first, !subject.isNumber,
+      let query = FieldQuery(node: node, keys: [subject.name])
     else { return nil }
     let isChanged = FieldHistory(of: query, in: self).entries.contains { events[$0.event].kind != .start }
     return isChanged ? query : nil

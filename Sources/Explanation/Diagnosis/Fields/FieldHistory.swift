@@ -29,7 +29,9 @@ package struct FieldHistory {
     }
     func narrowed(_ change: ValueChange) -> [ValueChange] {
       let keys = change.path.keys
-      if keys.indices.contains(where: { query.names(keys[...$0], isAnchored: isAnchored) }) { return [change] }
+      if keys.indices.contains(where: { query.names(keys[...$0], isAnchored: isAnchored) }) {
+        return [change]
+      }
       return Self.differences(
         from: parts(of: change.before, at: change.path), to: parts(of: change.after, at: change.path),
         // The front of a long list is no longer reported, but it is still there.

@@ -57,7 +57,8 @@ extension RunEnd {
     let last = picture.events[timer.event]
     guard timer.end == .fired, !last.sends.isEmpty else { return false }
     return handlers.contains {
-      $0.node == timer.node && $0.kind == .timer && $0.id > last.id && !isLongAgo($0) && sends($0) == sends(last)
+      $0.node == timer.node && $0.kind == .timer && $0.id > last.id && !isLongAgo($0)
+        && sends($0) == sends(last)
     }
   }
 

@@ -36,12 +36,12 @@ extension RunPicture.Message {
 }
 
 extension RunPicture.FaultSpan {
-  /// What began to be broken, in a line.
-  package var story: Text {
+  /// What began to be broken in a cluster of so many nodes, in a line.
+  package func story(nodeCount: Int) -> Text {
     guard node == nil else { return words }
     let nodes = Set(links.flatMap { [$0.from, $0.to] }).sorted()
     guard kind == .cut else {
-      return nodes.count * (nodes.count - 1) == links.count
+      return nodeCount * (nodeCount - 1) == links.count
         ? "the network: \(words)" : "\(Self.names(links)): \(words)"
     }
     // A node all of whose links are cut is cut off.
@@ -51,8 +51,13 @@ extension RunPicture.FaultSpan {
           || links.contains(Link(from: node, to: other)) && links.contains(Link(from: other, to: node))
       }
     }
-    if nodes.count > 2, alone.count == nodes.count { return "every node is cut off from every other" }
-    if nodes.count > 2, !alone.isEmpty {
+    // Links that heal at another time are in another span.
+    let concernsAll = nodes.count > 2 && nodes.count == nodeCount
+    if concernsAll, alone.count == nodes.count { return "every node is cut off from every other" }
+    if nodes.count > 2, alone.count == nodes.count {
+      return "\(Checkers.names(alone.map { NodeID($0) })) cut off from each other"
+    }
+    if concernsAll, !alone.isEmpty {
       return "\(Checkers.names(alone.map { NodeID($0) })) cut off from the others"
     }
     let sides = Self.sides(nodes, links)

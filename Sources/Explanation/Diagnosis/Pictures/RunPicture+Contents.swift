@@ -15,8 +15,10 @@ extension RunPicture {
     private static let maxColumns: Int = 300
 
     /// The lines that differ between two values. An element of a list has one line, and any other part has one for itself.
-    static func lines(from old: InspectedValue?, to new: InspectedValue?, at path: FieldPath = FieldPath(),
-      source: (FieldPath) -> String? = { _ in nil })
+    static func lines(
+      from old: InspectedValue?, to new: InspectedValue?, at path: FieldPath = FieldPath(),
+      source: (FieldPath) -> String? = { _ in nil }
+    )
       -> [FieldChange]
     {
       func children(of value: InspectedValue?) -> [String: InspectedValue] {
@@ -24,7 +26,8 @@ extension RunPicture {
       }
       guard let parent = new ?? old else { return [] }
       if let old, old.shape != parent.shape {
-        return Self.lines(from: old, to: nil, at: path, source: source) + Self.lines(from: nil, to: new, at: path, source: source)
+        return Self.lines(from: old, to: nil, at: path, source: source)
+          + Self.lines(from: nil, to: new, at: path, source: source)
       }
       let isExpanded = parent.shape == .record || parent.shape == .dictionary
       func text(_ value: InspectedValue) -> String {
@@ -37,7 +40,8 @@ extension RunPicture {
       let keys = ((new?.children ?? []) + (old?.children ?? []).filter { after[$0.key] == nil }).map(\.key)
       return keys.filter { before[$0] != after[$0] }.flatMap { key in
         let path = path.appending(key, in: parent)
-        let own = FieldChange(path: path.text, before: before[key].map(text), after: after[key].map(text), source: source(path))
+        let own = FieldChange(
+          path: path.text, before: before[key].map(text), after: after[key].map(text), source: source(path))
         return (own.before == own.after ? [] : [own])
           + (isExpanded ? Self.lines(from: before[key], to: after[key], at: path, source: source) : [])
       }

@@ -7,7 +7,9 @@ extension RunPicture {
 
   mutating func attach(_ inspection: Inspection) {
     var table = StatementTable()
-    for (node, handlers) in Dictionary(grouping: inspection.handlers, by: \.node).sorted(by: { $0.key < $1.key }) {
+    for (node, handlers) in Dictionary(grouping: inspection.handlers, by: \.node).sorted(by: {
+      $0.key < $1.key
+    }) {
       attach(handlers, to: node, &table)
     }
     if !inspection.lastPrints.isEmpty, let last = events.lastIndex(where: \.runsHandler) {
@@ -37,7 +39,8 @@ extension RunPicture {
     messages[message].contents = value.text(columns: Self.maxMessageColumns)
   }
 
-  private mutating func attach(_ handlers: [Inspection.Handler], to node: Int, _ table: inout StatementTable) {
+  private mutating func attach(_ handlers: [Inspection.Handler], to node: Int, _ table: inout StatementTable)
+  {
     let start = nodesAtStart.firstIndex { $0.node == node }
     let leftOut = start.flatMap { nodesAtStart[$0].handlersLeftOut } ?? 0
     let own = events.indices.filter { events[$0].node == node && events[$0].runsHandler }
@@ -63,7 +66,8 @@ extension RunPicture {
       attach(input: handler.input, lines: handler.lines, to: id, &table)
       if !handler.fields.isEmpty {
         events[id].allFieldChanges = before.changes(to: contents.fields)
-        events[id].fields = FieldChange.lines(from: before, to: contents.fields, source: events[id].source(ofField:))
+        events[id].fields = FieldChange.lines(
+          from: before, to: contents.fields, source: events[id].source(ofField:))
       }
       events[id].prints = handler.prints.isEmpty ? nil : handler.prints
       // The trace has only the effects that took place before a crash.

@@ -13,7 +13,8 @@ struct ChangeRows {
     let rows = changes.prefix(limit).flatMap { change in
       let text = FieldSummary.text(of: [change], columns: (Self.maxLinesPerChange - 1) * (columns - 12))
       return StoryLine.wrapped(
-        "    " + title + Text(verbatim: text), columns: columns, indent: "      ", atMost: Self.maxLinesPerChange
+        "    " + title + Text(verbatim: text), columns: columns, indent: "      ",
+        atMost: Self.maxLinesPerChange
       ).placed(at: source(change.path), columns: columns)
     }
     return rows + (changes.count > limit ? [StoryLine("    … and \(changes.count - limit) more")] : [])
@@ -23,7 +24,8 @@ struct ChangeRows {
 extension [StoryLine] {
   /// These lines with a source line, without its folder, at the right of the last one or below it.
   func placed(at source: String?, columns: Int) -> [StoryLine] {
-    guard let place = source?.split(separator: "/").last.map({ String($0).end(inColumns: columns / 2) }) else {
+    guard let place = source?.split(separator: "/").last.map({ String($0).end(inColumns: columns / 2) })
+    else {
       return self
     }
     let start = columns - place.displayColumns

@@ -62,7 +62,8 @@ struct CodeListing {
 
   /// A row's code with its values, and what came of it.
   static func text(
-    of row: ExecutedLines.Row, _ statement: ExecutedLines.Statement, showing shown: (String) -> String = { $0 }
+    of row: ExecutedLines.Row, _ statement: ExecutedLines.Statement,
+    showing shown: (String) -> String = { $0 }
   ) -> Text {
     let code = zip(statement.pieces, row.values + [""]).map { $1.isEmpty ? $0 : "\($0)«\(shown($1))»" }
     let text = Text(verbatim: code.joined())
@@ -152,7 +153,9 @@ struct CodeListing {
     if statement.kind != .call {
       let number = String(statement.line)
       let gutter = String(repeating: " ", count: max(0, 4 - number.count)) + number + (hidesCalls ? "+" : " ")
-      append(passesException ? text + " ✘" : text, gutter: gutter, at: block.row, rows[block.row].raises == true ? .red : nil)
+      append(
+        passesException ? text + " ✘" : text, gutter: gutter, at: block.row,
+        rows[block.row].raises == true ? .red : nil)
     } else if rows[block.row].depth >= Self.maxDepth {
       append("… deeper calls are not listed", at: block.row, .grey)
     } else if statement.file != file {
@@ -174,7 +177,8 @@ struct CodeListing {
 
   private func margin(of row: Int) -> String {
     String(repeating: "│", count: rows[row].depth)
-      + String(repeating: " ", count: (rows[row].depth > 0 ? 1 : 0) + 2 * min(statement(row).indent, Self.maxIndent))
+      + String(
+        repeating: " ", count: (rows[row].depth > 0 ? 1 : 0) + 2 * min(statement(row).indent, Self.maxIndent))
   }
 
   private mutating func append(_ text: Text, gutter: String? = nil, at row: Int, _ colour: Screen.Colour?) {

@@ -18,7 +18,10 @@ struct EventPage {
       let isElsewhere = fault.node != event.node && !fault.links.contains { $0.from == event.node }
       // The rows of the messages say what a slow or lossy link did to them.
       if code != nil, isElsewhere || [.slow, .lossy].contains(fault.kind) { continue }
-      lines.append(.row("  active fault: \(fault.story)", nil, columns: columns, .yellow))
+      lines.append(
+        .row(
+          "  active fault: \(fault.story(nodeCount: picture.facts.nodeCount))", nil, columns: columns, .yellow
+        ))
     }
     lines += code ?? []
     lines += (event.prints ?? []).flatMap { wrapped("  print: " + $0, .green) }
@@ -35,7 +38,8 @@ struct EventPage {
     var details: [Text] = []
     if let message = event.message.map({ picture.messages[$0] }), let value = message.value {
       if event.kind == .receive {
-        words = "n\(event.node) receives \(message.label + " " + value.text(columns: room)) from n\(message.from)"
+        words =
+          "n\(event.node) receives \(message.label + " " + value.text(columns: room)) from n\(message.from)"
       } else {
         details = [Text(verbatim: value.text(columns: room))]
       }
@@ -47,7 +51,10 @@ struct EventPage {
       }
     } else if event.boot ?? 1 > 1, picture.isHandledByStudent(event) {
       let disk = picture.contents(of: event.node, after: event.id - 1).disk
-      details = [disk.children.isEmpty ? "the disk is empty" : "on the disk: " + Text(verbatim: disk.text(columns: room))]
+      details = [
+        disk.children.isEmpty
+          ? "the disk is empty" : "on the disk: " + Text(verbatim: disk.text(columns: room))
+      ]
     }
     return StoryLine.wrapped(words, columns: columns, indent: "  ", atMost: Self.maxInputLines, colour(event))
       + details.flatMap {
@@ -64,7 +71,8 @@ struct EventPage {
     if let logChange = event.logChange { lines.append(row("  \(Screen.pad("log", 9)) \(logChange)")) }
     let rows = ChangeRows(columns: columns, limit: Self.maxChanges)
     if !event.fieldChanges.isEmpty {
-      lines += [row("  fields that changed:")] + rows.lines(of: event.fieldChanges, source: event.source(ofField:))
+      lines +=
+        [row("  fields that changed:")] + rows.lines(of: event.fieldChanges, source: event.source(ofField:))
     }
     if !event.diskChanges.isEmpty {
       lines += [row("  on the disk:")] + rows.lines(of: event.diskChanges) { _ in nil }
@@ -76,23 +84,29 @@ struct EventPage {
     if picture.facts.endsInHandler, event.id == picture.violation.failingEvent {
       return [row("  the run ended here, before any effect")]
     }
-    guard !event.effects.isEmpty else { return [.lost, .crash].contains(event.kind) ? [] : [row("  no effects")] }
+    guard !event.effects.isEmpty else {
+      return [.lost, .crash].contains(event.kind) ? [] : [row("  no effects")]
+    }
     var lines = [row("  effects, in order:")]
     var previous: RunPicture.Message?
     for effect in event.effects {
       let message = effect.message.map { picture.messages[$0] }
       var words = effect.words
       if let message {
-        let isRepeated = message.value != nil && message.value == previous?.value && message.label == previous?.label
+        let isRepeated =
+          message.value != nil && message.value == previous?.value && message.label == previous?.label
         let contents = message.value.map { message.label + " " + $0.text(columns: 3 * (columns - 12)) }
         words =
           isRepeated
-          ? "send the same to n\(message.to)" : "send \(contents ?? effect.content ?? message.label) to n\(message.to)"
+          ? "send the same to n\(message.to)"
+          : "send \(contents ?? effect.content ?? message.label) to n\(message.to)"
         words += fate(of: message)
       }
       previous = message
-      lines += StoryLine.wrapped("    " + words, columns: columns, indent: "      ", atMost: Self.maxEffectLines)
-        .placed(at: effect.place, columns: columns)
+      lines += StoryLine.wrapped(
+        "    " + words, columns: columns, indent: "      ", atMost: Self.maxEffectLines
+      )
+      .placed(at: effect.place, columns: columns)
       if showsCallers, let callers = effect.callers, callers.count > 1 {
         let files = callers.prefix(4).compactMap { $0.split(separator: "/").last }
         lines.append(.verbatim("      " + files.joined(separator: " ← "), columns: columns, .grey))
@@ -137,7 +151,9 @@ struct EventPage {
       return "  set \(age) before, in event \(setter + 1)"
     }
     guard let message = event.message.map({ picture.messages[$0] }) else { return nil }
-    guard let first = message.arrivals.first, first < event.id else { return sending(of: message, before: event) }
+    guard let first = message.arrivals.first, first < event.id else {
+      return sending(of: message, before: event)
+    }
     return sending(of: message, before: event) + "; " + "a duplicate of event \(first + 1)"
   }
 
@@ -158,6 +174,7 @@ struct EventPage {
     let losses: [Text] = message.losses.map { "lost in transit, event \($0 + 1)" }
     let flight: [Text] = message.inFlight > 0 ? ["still in flight at the end"] : []
     let ends = arrivals + losses + flight
-    return (message.fate == .duplicated ? ", duplicated" : "") + (ends.isEmpty ? "" : " → " + ends.joined(by: ", "))
+    return (message.fate == .duplicated ? ", duplicated" : "")
+      + (ends.isEmpty ? "" : " → " + ends.joined(by: ", "))
   }
 }

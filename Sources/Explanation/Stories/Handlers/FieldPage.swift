@@ -46,7 +46,8 @@ package struct FieldPage {
       lines += writer.heading(of: event)
       lines += rows(entry.fields, source: event.source(ofField:))
       if let first = entry.disk.first, entry.disk == entry.fields {
-        lines += [StoryLine("    the same on the disk")].placed(at: event.source(ofDisk: first.path), columns: columns)
+        lines += [StoryLine("    the same on the disk")].placed(
+          at: event.source(ofDisk: first.path), columns: columns)
       } else {
         lines += rows(entry.disk, title: "on the disk: ", source: event.source(ofDisk:))
       }
@@ -63,8 +64,10 @@ package struct FieldPage {
     return lines + (last.map { [StoryLine("look:   \(commands.at($0.event + 1))")] } ?? [])
   }
 
-  private func rows(_ changes: [ValueChange], title: Text = "", source: (FieldPath) -> String?) -> [StoryLine] {
-    ChangeRows(columns: columns, limit: Self.maxChangesPerEvent).lines(of: changes, title: title, source: source)
+  private func rows(_ changes: [ValueChange], title: Text = "", source: (FieldPath) -> String?) -> [StoryLine]
+  {
+    ChangeRows(columns: columns, limit: Self.maxChangesPerEvent).lines(
+      of: changes, title: title, source: source)
   }
 
   private var ends: [StoryLine] {
@@ -85,7 +88,8 @@ package struct FieldPage {
     return texts.grouped(by: \.text).flatMap { alike in
       let nodes = alike.map { "n\($0.node)" }.joined(separator: ", ")
       return StoryLine.wrapped(
-        "At the end, " + Text(verbatim: nodes + ": ") + alike[0].text, columns: columns, indent: "    ", atMost: 6)
+        "At the end, " + Text(verbatim: nodes + ": ") + alike[0].text, columns: columns, indent: "    ",
+        atMost: 6)
     }
   }
 }

@@ -94,14 +94,18 @@ public struct RunWalk: Sendable {
   private func code(isUnfolded: Bool, _ columns: Int) -> [StoryLine] {
     let page = HandlerPage(of: position, in: picture, columns: columns, isUnfolded: isUnfolded)
     if page.lacksCode {
-      return [StoryLine("These lines are not recorded. lab replay --debug --at \(position + 1) stops there.", .yellow)]
+      return [
+        StoryLine(
+          "These lines are not recorded. lab replay --debug --at \(position + 1) stops there.", .yellow)
+      ]
     }
     return page.lines + (page.isFolded ? [StoryLine("C shows what + and … fold", .grey)] : [])
   }
 
   private func history(of name: String, _ columns: Int) -> [StoryLine] {
     let node = picture.events[position].node
-    guard let typed = FieldQuery(name), let query = typed.node == nil ? FieldQuery("n\(node).\(name)") : typed else {
+    guard let typed = FieldQuery(name), let query = typed.node == nil ? FieldQuery("n\(node).\(name)") : typed
+    else {
       return [StoryLine("w needs a field's name; s lists them", .yellow)]
     }
     let page = FieldPage(of: query, in: picture, columns: columns)

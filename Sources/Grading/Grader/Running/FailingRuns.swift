@@ -71,7 +71,8 @@ public struct FailingRuns {
       // This is spent on every failing scenario of every submission.
       let effort = Shrinker.Effort(
         events: 100_000, maxProcessorSeconds: Double(10 * language.processorTimeFactor))
-      let shrinker = Shrinker(runner, scenario, seed: runner.baseSeed, effort: effort, outcome: result.outcome)
+      let shrinker = Shrinker(
+        runner, scenario, seed: runner.baseSeed, effort: effort, outcome: result.outcome)
       if let shrunk = shrinker.shrink() {
         let experiments = Experiments(
           on: shrunk.result, of: scenario, seed: runner.baseSeed, shrunk.alterations, runner: runner)

@@ -73,7 +73,8 @@ public struct ExecutedLines: Sendable, Codable {
     let statements = try (0..<reader.count()).map { _ in
       Statement(
         file: Self.text(try reader.raw()), line: try reader.integer(),
-        indent: try reader.number(below: Self.maxNesting), kind: try reader.choice(of: Statement.Kind.allCases),
+        indent: try reader.number(below: Self.maxNesting),
+        kind: try reader.choice(of: Statement.Kind.allCases),
         pieces: try Self.texts(&reader))
     }
     let rows = try (0..<reader.count()).map { _ in

@@ -51,7 +51,8 @@ package struct MessageStorm {
 
   /// Notes a short timer that is set while the nodes are busy.
   mutating func see(_ record: TraceRecord) {
-    guard place != nil, case .timerSet(let name, let delay) = record, delay < Self.shortDelayMicroseconds else { return }
+    guard place != nil, case .timerSet(let name, let delay) = record, delay < Self.shortDelayMicroseconds
+    else { return }
     shortTimers = ((shortTimers?.count ?? 0) + 1, name, delay)
   }
 
@@ -60,7 +61,8 @@ package struct MessageStorm {
     let handlers: Text =
       "Over \(AdvanceEnd.handlersOfStorm / 1_000),000 handlers ran within a second of virtual time"
     if let (count, name, microseconds) = shortTimers, count >= Self.minShortTimers {
-      let rule: Text = "A timer must not fire so often that the nodes never rest. Check its delay and its unit."
+      let rule: Text =
+        "A timer must not fire so often that the nodes never rest. Check its delay and its unit."
       let delay = String(Double(microseconds) / 1_000)
       return Violation(
         Self.requirement.headed("Timers leave the nodes time to rest", rule: rule),

@@ -197,7 +197,8 @@ public struct BreakerRules: Sendable {
   /// Further sentences on how a half-open breaker came to be so.
   private var opening: Text {
     guard let (time, why, lateCall) = lastOpening else { return "" }
-    let late: Text = lateCall.map { " " + "\($0) was sent before that, so its late outcome must not count." } ?? ""
+    let late: Text =
+      lateCall.map { " " + "\($0) was sent before that, so its late outcome must not count." } ?? ""
     return " " + "It had to open at \(words(time)), because \(words(why))." + late
   }
 

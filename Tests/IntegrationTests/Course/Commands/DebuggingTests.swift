@@ -22,7 +22,8 @@ struct DebuggingTests {
     let screen = try #require(output.firstRange(of: "again:"))
     #expect(!output[screen.upperBound...].contains(/[✔✘] 1A\./), "the explanation follows the table")
     #expect(
-      try LabProcess.run("replay", in: week).output.contains(/Your code printed:\n@\d+ +\d+\.\d ms  n\d  <b>tick/)
+      try LabProcess.run("replay", in: week).output.contains(
+        /Your code printed:\n@\d+ +\d+\.\d ms  n\d  <b>tick/)
     )
 
     let page = week.appendingPathComponent(String(try #require(output.firstMatch(of: /see: +(\S+),/)).1))

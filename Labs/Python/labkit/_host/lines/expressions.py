@@ -30,7 +30,9 @@ def _own_names(node: ast.AST) -> set[str]:
     if isinstance(node, ast.Lambda):
         return {argument.arg for argument in node.args.args}
     targets = [part.target for part in node.generators] if isinstance(node, _COMPREHENSIONS) else []
-    return {name.id for target in targets for name in ast.walk(target) if isinstance(name, ast.Name)}
+    return {
+        name.id for target in targets for name in ast.walk(target) if isinstance(name, ast.Name)
+    }
 
 
 def _object_of(node: ast.AST) -> ast.expr | None:
@@ -75,7 +77,9 @@ class Wrapper(ast.NodeTransformer):
         self.generic_visit(node)
         if isinstance(node, ast.Call):
             self._watch_call(node)
-        elif isinstance(node, (ast.Attribute, ast.Subscript)) and not isinstance(node.ctx, ast.Load):
+        elif isinstance(node, (ast.Attribute, ast.Subscript)) and not isinstance(
+            node.ctx, ast.Load
+        ):
             node.value = hook("watch", node.value, self._depth, at=node.value)
         elif isinstance(node, (ast.Yield, ast.YieldFrom)):
             # A generator's call is on the recorder's stack only while it runs.
@@ -95,6 +99,8 @@ class Wrapper(ast.NodeTransformer):
                 node.args[0] = hook("watch", node.args[0], _SHALLOW, at=node.args[0])
         elif name not in _PURE:
             node.args = [
-                part if isinstance(part, (ast.Starred, ast.Constant)) else hook("lend", part, at=part)
+                part
+                if isinstance(part, (ast.Starred, ast.Constant))
+                else hook("lend", part, at=part)
                 for part in node.args
             ]

@@ -29,6 +29,8 @@ _ROW_BUDGET = 150_000
 _MIN_ROWS = 300
 _MAX_ROWS = 5_000
 _MAX_WRITES = 2_000
+# Once its frames have so many bytes, a process records only its last handler.
+_MAX_BYTES = 16 << 20
 
 
 class _RewrittenModules:
@@ -83,6 +85,7 @@ class RecordingHost(ProgramHost):
         super().__init__(manifest)
         self._recorded = range(first, last + 1)
         self._count = 0
+        self._bytes_sent = 0
         self._sites: list[Site] = []
         self._recorder = Recorder(self._sites, lambda: self._send(_FULL))
         self._rows_before_claims: int | None = None
@@ -95,10 +98,12 @@ class RecordingHost(ProgramHost):
 
     def answer(self, operation: int, number: int, first: int, second: int, body: bytes) -> bool:
         self._count += is_event(operation)
-        if not (is_event(operation) and self._count in self._recorded):
+        is_last = self._count == self._recorded[-1]
+        has_room = self._bytes_sent < _MAX_BYTES or is_last
+        if not (is_event(operation) and self._count in self._recorded and has_room):
             return super().answer(operation, number, first, second, body)
         share = max(_MIN_ROWS, min(_MAX_ROWS, _ROW_BUDGET // len(self._recorded)))
-        self._recorder.restart(_MAX_ROWS if self._count == self._recorded[-1] else share)
+        self._recorder.restart(_MAX_ROWS if is_last else share)
         self._rows_before_claims = None
         has_succeeded = super().answer(operation, number, first, second, body)
         if self._recorder.is_on:
@@ -145,13 +150,15 @@ class RecordingHost(ProgramHost):
     def _send(self, end: int, writes: list[bytes] | None = None) -> None:
         rows = self._recorder.rows
         used = {site: index for index, site in enumerate(dict.fromkeys(row.site for row in rows))}
-        failure.send(
+        frame = (
             _LINES
             + bytes([end])
             + _counted([_site(self._sites[site]) for site in used])
             + _counted([_row(row, used[row.site], self._sites[row.site]) for row in rows])
             + _counted(writes or [])
         )
+        self._bytes_sent += len(frame)
+        failure.send(frame)
 
 
 def _counted(parts: list[bytes]) -> bytes:

@@ -132,7 +132,9 @@ class Recorder:
         code, user = self._sites[site].slots[slot]
         is_obvious = slot == self._sites[site].whole and (value is None or type(value) is bool)
         # A constructor's arguments say the same as its result.
-        is_constructed = f"{type(value).__name__}(" in code[: code.find("(") + 1] and is_object(value)
+        is_constructed = f"{type(value).__name__}(" in code[: code.find("(") + 1] and is_object(
+            value
+        )
         if user is not None or value is self._input or is_obvious or is_constructed:
             return value
         if value is None and ".get(" in code:

@@ -139,7 +139,9 @@ class Rewriter:
 
     def _branch(self, node: ast.If | ast.While, indent: int, word: str) -> list[ast.stmt]:
         kind = Kind.ITERATION if isinstance(node, ast.While) else Kind.STATEMENT
-        site = self._site(node.lineno, indent, word + " ", node.test, ":", kind=kind, whole=node.test)
+        site = self._site(
+            node.lineno, indent, word + " ", node.test, ":", kind=kind, whole=node.test
+        )
         # `at` returns None. The outcome is reported from the branches, because a hook around
         # the condition would take a value's truth twice.
         start = hook("at", site, at=node.test)

@@ -30,7 +30,9 @@ class Write(NamedTuple):
 def is_object(value: object) -> bool:
     """Whether it is an instance whose attributes may be a node's state."""
     kind: type = type(value)
-    is_excluded = kind in ATOMS or isinstance(value, (Context, Enum)) or kind.__module__ == "logging"
+    is_excluded = (
+        kind in ATOMS or isinstance(value, (Context, Enum)) or kind.__module__ == "logging"
+    )
     return not is_excluded and is_plain_class(kind)
 
 
