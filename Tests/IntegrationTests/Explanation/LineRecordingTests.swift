@@ -25,12 +25,10 @@ struct LineRecordingTests {
     let suite = try suite(named: unit)
     let student = try PythonCourse(unit, isSolved: false)
     let all = suite.stages.flatMap(\.scenarios).filter { !$0.isScattered }
-    let isFull = ProcessInfo.processInfo.environment["FULL"] != nil
     // The last scenario of a program has the most kinds of fault.
-    let scenarios =
-      isFull ? all : all.filter { scenario in all.last { $0.program == scenario.program }?.id == scenario.id }
+    let scenarios = all.filter { scenario in all.last { $0.program == scenario.program }?.id == scenario.id }
     var alterations = Alterations()
-    alterations.eventLimit = EventLimit(isFull ? 500 : 200)
+    alterations.eventLimit = EventLimit(200)
     for design in Design.all(of: suite, in: LabProcess.repository) {
       try #require(student.shell("cp -r '\(design.folder.path)/src' .").status == 0)
       let runner = SuiteRunner(
@@ -43,9 +41,6 @@ struct LineRecordingTests {
         #expect(!plain.outcome.isEndOfProgram && plain.calls > 0, place)
         #expect(recorded.digest == plain.digest && recorded.outcome == plain.outcome, place)
         #expect(recorded.inspection?.handlers.contains { $0.lines?.rows.isEmpty == false } == true, place)
-        if isFull {
-          print("DIGEST", unit, design.name, scenario.id, plain.calls, recorded.digest == plain.digest)
-        }
       }
     }
   }

@@ -36,7 +36,7 @@ package struct HandlerPage {
   /// The page, and the commands that show more.
   package func lines(endingWith commands: ReplayCommands, event number: Int) -> [StoryLine] {
     var footer: [Text] = []
-    if isFolded { footer.append("all:    \(commands.at(number)) --unfold, for what + and … fold") }
+    if isFolded { footer.append("all:    \(commands.at(number)) --unfold, to see what + and … fold") }
     if lacksCode { footer.append("lines:  \(commands.at(number)) --debug, in a debugger") }
     if let field { footer.append("field:  \(commands.field(field))") }
     return lines + footer.map { StoryLine($0) }
