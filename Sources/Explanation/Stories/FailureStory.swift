@@ -175,7 +175,7 @@ public struct FailureStory: Sendable {
       parts.append(
         sizes.after.events < sizes.before.events
           ? "shrunk from \(sizes.before.events) to \(text(of: sizes.after))"
-          : "\(text(of: sizes.after)) (could not be shrunk)")
+          : "\(text(of: sizes.after)) after shrinking")
     } else if let size {
       parts.append(text(of: size))
     } else if nodeCount > 0 {

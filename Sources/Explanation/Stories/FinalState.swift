@@ -47,7 +47,9 @@ struct FinalState {
   /// One section per group of nodes.
   private var fields: [[StoryLine]] {
     let end = RunEnd(picture)
-    let label: Text = "At the end, "
+    // A check may find out only later that an event was wrong.
+    let isEnd = picture.lastRelevantEvent == picture.events.count - 1
+    let label: Text = isEnd ? "At the end, " : "After @\(picture.lastRelevantEvent + 1), "
     let lineCount = (isLong ? 2 : 1) + (picture.violation.subjects == nil ? 0 : 1)
     let limit = isLong ? 7 : 3
     var sections: [[StoryLine]] = []

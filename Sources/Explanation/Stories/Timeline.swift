@@ -72,12 +72,12 @@ struct Timeline {
     let listed = all.dropFirst(head.isEmpty ? 0 : starts.count)
     let faults = FaultRows(picture, columns: columns).besideEveryEvent
     var chosen = chosen
-    add([(listed, .brief)], to: &chosen, atMost: limit - faults.count - head.count)
+    add([(listed, .brief)], to: &chosen, atMost: limit - faults.count - head.count - 1)
     guard listed.allSatisfy({ chosen[$0] != nil }) else { return false }
     let active = listed.filter { !picture.events[$0].fieldChanges.isEmpty }
     add([(active[...], .usual)], to: &chosen, atMost: room.usual - faults.count - head.count)
     events = Set(all)
-    lines = head + ordered(chosen, faults, shown: events)
+    lines = head + ordered(chosen, faults, shown: events) + ending(after: events, cited: [])
     return true
   }
 
@@ -88,7 +88,7 @@ struct Timeline {
 
   /// The events after the last one that is shown, and the cited ones that found no room.
   private func ending(after shown: Set<Int>, cited: ArraySlice<Int>) -> [StoryLine] {
-    let last = picture.lastRelevantEvent
+    let last = picture.events.count - 1
     var parts: [Text] = []
     if shown.max() ?? -1 < last { parts.append("more events, up to @\(last + 1)") }
     let missing = cited.filter { !shown.contains($0) }.sorted().map { "@\($0 + 1)" }

@@ -32,7 +32,7 @@ extension RaftCluster {
         return Violation(
           .termsConverge,
           seen: """
-            n\(node) stayed in term \(term(node)) for \(seconds) s without faults, although n\(peer) had a \
+            n\(node) stayed in term \(term(node)) for \(seconds) s without new faults, although n\(peer) had a \
             higher term. Nodes: \(describe(nodes))
             """,
           nodes: [NodeID(node), NodeID(peer)])
@@ -48,7 +48,7 @@ extension RaftCluster {
       return Violation(
         .noProgressNoCommandIsApplied,
         seen: """
-          Within \(limit / 1_000) s without faults, no newly proposed command was applied by all of \
+          Within \(limit / 1_000) s without new faults, no newly proposed command was applied by all of \
           these nodes: \(describe(nodes))
           """,
         subjects: stalledEntry(among: leader(among: nodes).map { [$0] } ?? []), nodes: leaderFirst(nodes))

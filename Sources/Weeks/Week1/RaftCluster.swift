@@ -236,7 +236,7 @@ final class RaftCluster {
       throw Violation(
         .noProgressNoLeader.headed("No progress: no leader that all nodes follow"),
         seen:
-          "These nodes did not agree on a leader within \(limit / 1_000) s without faults: \(describe(nodes))",
+          "These nodes did not agree on a leader within \(limit / 1_000) s without new faults: \(describe(nodes))",
         nodes: leaderFirst(nodes))
     }
     return leader

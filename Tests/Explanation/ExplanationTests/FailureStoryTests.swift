@@ -178,7 +178,7 @@ struct FailureStoryTests {
 
   @Test(
     "a run is called shrunk only where it has fewer events",
-    arguments: [(9, "shrunk from 11 to 9"), (11, "could not be shrunk")])
+    arguments: [(9, "shrunk from 11 to 9"), (11, "nodes after shrinking")])
   func sizes(events: Int, words: String) throws {
     var sizes = (before: RunSize(), after: RunSize())
     sizes.before.events = 11

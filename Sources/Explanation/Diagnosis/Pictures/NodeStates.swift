@@ -103,7 +103,10 @@ package struct NodeStates: Sendable {
     var parts = explainer.summary(of: node, in: self)
     if state.timers.isEmpty, !isInHandler, explainer.needsTimer { parts.append("NO timer is set") }
     let timers = state.timers.sorted { ($0.value, $0.key) < ($1.value, $1.key) }
-    parts += timers.prefix(2).map { "\($0.key) in \(max(0, ($0.value - endMicroseconds) / 1_000)) ms" }
+    parts += timers.prefix(2).map { name, due in
+      let rest = max(0, (due - endMicroseconds) / 1_000)
+      return Int(name) == nil ? "\(name) in \(rest) ms" : "timer \(name) in \(rest) ms"
+    }
     guard let heard = state.heard else { return (parts + ["no message so far"]).joined(by: " · ") }
     let silence = endMicroseconds - heard.timeMicroseconds
     if silence >= RunEnd.minSilenceMicroseconds || parts.count < 3 {

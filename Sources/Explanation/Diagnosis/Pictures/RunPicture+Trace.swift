@@ -330,7 +330,8 @@ private struct Artist {
     faults.end(.paused, node: node, at: place)
     faults.begin(.crashed, node: node, words: "n\(node) is down", at: place)
     begin(.crash, node) {
-      $0.words = isCutShort ? "n\(node) crashes, between two effects of its handler" : "n\(node) crashes"
+      $0.words =
+        isCutShort ? "n\(node) crashes before its handler's effects are complete" : "n\(node) crashes"
     }
   }
 

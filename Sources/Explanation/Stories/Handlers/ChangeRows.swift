@@ -10,7 +10,10 @@ struct ChangeRows {
   private static let maxLinesPerChange: Int = 5
 
   func lines(of changes: [ValueChange], title: Text = "", source: (FieldPath) -> String?) -> [StoryLine] {
-    let rows = changes.prefix(limit).flatMap { change in
+    // Where some are left out, every collection gets a row before one of them gets a second.
+    let turns = changes.grouped(by: \.path.container).flatMap { $0.enumerated() }
+    let listed = changes.count > limit ? turns.sorted { $0.offset < $1.offset }.map(\.element) : changes
+    let rows = listed.prefix(limit).flatMap { change in
       let text = FieldSummary.text(of: [change], columns: (Self.maxLinesPerChange - 1) * (columns - 12))
       return StoryLine.wrapped(
         "    " + title + Text(verbatim: text), columns: columns, indent: "      ",

@@ -146,10 +146,16 @@ struct CodeListing {
     // The row in which it began names the exception.
     let passesException = row.raises == true && rows[block.row + 1..<block.end].contains { $0.raises == true }
     if passesException { row.result = nil }
-    let text = Self.text(of: row, statement) { value in
+    var text = Self.text(of: row, statement) { value in
       shown.insert(value).inserted ? value : value.cut(toColumns: Self.maxRepeatedColumns)
     }
-    shownValues = shown
+    if folding != .nothing, text.localized.displayColumns > Self.maxLinesPerRow * (columns - 20) {
+      // The code and its outcome stay whole.
+      text = Self.text(of: row, statement) { $0.cut(toColumns: 2 * Self.maxRepeatedColumns) }
+      isFolded = true
+    } else {
+      shownValues = shown
+    }
     if statement.kind != .call {
       let number = String(statement.line)
       let gutter = String(repeating: " ", count: max(0, 4 - number.count)) + number + (hidesCalls ? "+" : " ")
@@ -186,9 +192,7 @@ struct CodeListing {
     var start = (gutter ?? blank) + margin(of: row)
     var rest = text.localized[...]
     // Unlike prose, code has long runs without a space, which must not be cut off.
-    var count = 0
     while !rest.isEmpty {
-      count += 1
       let room = max(Self.minColumns, columns - start.displayColumns)
       var width = 0
       var part = rest.prefix {
@@ -196,10 +200,6 @@ struct CodeListing {
         return width <= room
       }
       let hasMore = part.endIndex < rest.endIndex
-      if hasMore, folding != .nothing, count == Self.maxLinesPerRow {
-        isFolded = true
-        return lines.append(.verbatim(start + rest, columns: columns, colour))
-      }
       if hasMore, let space = part.lastIndex(of: " "), part[space...].count < room / 2 {
         part = part[..<space]
       }

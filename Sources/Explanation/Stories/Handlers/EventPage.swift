@@ -5,8 +5,9 @@ import TerminalOutput
 struct EventPage {
   let picture: RunPicture
   let columns: Int
+  /// How many changes of fields, and of the disk, are listed.
+  var maxChanges: Int = 12
 
-  private static let maxChanges: Int = 12
   private static let maxInputLines: Int = 24
   private static let maxEffectLines: Int = 5
 
@@ -69,7 +70,7 @@ struct EventPage {
       lines.append(row("  \(Screen.pad(verbatim: change.field, 9)) \(change.before) → \(change.after)"))
     }
     if let logChange = event.logChange { lines.append(row("  \(Screen.pad("log", 9)) \(logChange)")) }
-    let rows = ChangeRows(columns: columns, limit: Self.maxChanges)
+    let rows = ChangeRows(columns: columns, limit: maxChanges)
     if !event.fieldChanges.isEmpty {
       lines +=
         [row("  fields that changed:")] + rows.lines(of: event.fieldChanges, source: event.source(ofField:))
@@ -103,10 +104,12 @@ struct EventPage {
         words += fate(of: message)
       }
       previous = message
+      // Its callers are shown too, so this is the line that asked for it, also in a helper.
+      let place = effect.place == nil ? nil : effect.callers?.first ?? effect.source
       lines += StoryLine.wrapped(
         "    " + words, columns: columns, indent: "      ", atMost: Self.maxEffectLines
       )
-      .placed(at: effect.place, columns: columns)
+      .placed(at: place, columns: columns)
       if showsCallers, let callers = effect.callers, callers.count > 1 {
         let files = callers.prefix(4).compactMap { $0.split(separator: "/").last }
         lines.append(.verbatim("      " + files.joined(separator: " ← "), columns: columns, .grey))

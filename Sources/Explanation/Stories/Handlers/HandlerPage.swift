@@ -19,7 +19,8 @@ package struct HandlerPage {
   package init(of id: Int, in picture: RunPicture, columns: Int, isUnfolded: Bool) {
     let event = picture.events[id]
     let handler = picture.events[event.continues ?? id]
-    let page = EventPage(picture: picture, columns: columns)
+    var page = EventPage(picture: picture, columns: columns)
+    if isUnfolded { page.maxChanges = .max }
     let room = Self.maxLines - page.lines(of: event, code: []).count
     var listing: CodeListing?
     for folding in isUnfolded ? [.nothing] : CodeListing.Folding.allCases {
@@ -27,7 +28,8 @@ package struct HandlerPage {
       if listing?.lines.count ?? 0 <= room { break }
     }
     lines = page.lines(of: event, code: listing?.lines)
-    isFolded = listing?.isFolded == true
+    isFolded =
+      listing?.isFolded == true || max(event.fieldChanges.count, event.diskChanges.count) > page.maxChanges
     lacksCode = listing == nil && handler.runsHandler && picture.isHandledByStudent(handler)
     let changed = picture.rankedChanges(of: handler).first?.path.container
     field = picture.subjectField(on: event.node) ?? changed.flatMap { FieldQuery(node: event.node, keys: $0) }

@@ -153,9 +153,8 @@ extension Requirement {
     heading: "A follower commits only matching entries",
     source: "Raft, Figure 2",
     sentence: """
-      A follower advances its commit index only to the leader's commit index or to the last index known \
-      to match the leader's log, whichever is lower. For that, it must store each entry at the index that \
-      the leader gave it.
+      A follower stores entries at their own indices, and commits only up to the leader's commit index or \
+      the last index known to match the leader's log, whichever is lower.
       """)
 
   static let commitIndexIsWithinLog: Requirement = Requirement(
