@@ -70,7 +70,7 @@ struct FailureExplainer {
     let explanation = Explanation(
       result, runner: runner, effort: effort,
       reusing: isRepeated ? recorder.earlierShrunkRuns[result.scenario.id] : nil, defersInterrupt: true,
-      lines: .latest)
+      lines: run.showsCodeInPage ? .latest : nil)
     Interrupt.stopHereIfPending()
     if let smaller = explanation?.shrunk {
       shrunk[result.scenario.id] = smaller

@@ -24,6 +24,8 @@ package struct TestRun {
   package var isApart = false
   /// Whether to list what each scenario's first seed prints.
   package var showsPrints = false
+  /// Whether the failure's page shows the lines that ran. It must not if they are a reference solution's.
+  package var showsCodeInPage: Bool = true
   /// How long to go on drawing seeds; once over the seeds if there is none.
   package var soakDuration: Duration?
   /// How much work to spend on shrinking a failure.

@@ -88,6 +88,7 @@ package struct BugDemo {
     var run = TestRun(course: course, suite: suite)
     run.names = [tested]
     run.baseSeed = Self.seed
+    run.showsCodeInPage = suite.kind == .introduction
     return try run.perform(on: TestScreen()).outcome
   }
 }

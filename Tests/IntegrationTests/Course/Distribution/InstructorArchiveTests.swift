@@ -34,6 +34,9 @@ struct InstructorArchiveTests {
     #expect(demo.status == 0, "\(demo.errors)")
     #expect(
       demo.output.contains(/(?s)1C\.votes failed.*The fix.*\n\+ .*persist.*✔ 1C\.votes.*lab start week0/))
+    let path = String(try #require(demo.output.firstMatch(of: /\/\S*lab-demo-\S*\.html/)).output)
+    let diagram = try String(contentsOfFile: path, encoding: .utf8)
+    #expect(diagram.contains("voted_for") && !diagram.contains(#""pieces""#), "no line of the solution")
     for (heading, page) in [
       ("A failure", "README.md"), ("Debugging a failure", "Labs/Manual/Student/student-guide.md"),
     ] {
