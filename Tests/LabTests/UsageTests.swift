@@ -26,7 +26,7 @@ struct UsageTests {
       (["read", "xxxx"], "week1, 1A, 1B"), (["read", "9Z", "--week", "week4"], "4A"),
       (["read", "note"], "Did you mean: lab read notes"),
       (["read", "maturty"], "Did you mean: lab read maturity"),
-      (["replay", "--at", "3"], "--at needs --debug"),
+      (["replay", "--unfold"], "--unfold needs --at"),
       (["replay", "--debug", "--step"], "use only one of"),
       (["chart", "2Z"], "There is: 2B (your ring"), (["chart", "2B"], "lab start week0"),
       (["chaos", "--duration", "10s"], "must be longer than --interval"),

@@ -22,7 +22,7 @@ package struct ReplayCommands: Sendable {
   func firstQuestion(about picture: RunPicture) -> Text? {
     let isMarked = picture.violation.wrongStep != nil || picture.violation.timerStop != nil
     if !isMarked, let query = picture.facts.blamedNodes?.first.flatMap(picture.subjectField) {
-      return "field:  \(field(query)), to see its history"
+      return "field:  \(field(query))"
     }
     // Nothing happens when a deadline passes, so the question is what the stuck nodes did last.
     let citesNothing = picture.violation.failingEvent == nil && picture.facts.witnesses.isEmpty
@@ -32,7 +32,7 @@ package struct ReplayCommands: Sendable {
     let event = candidates.map { picture.events[$0] }.first {
       $0.runsHandler && picture.isHandledByStudent($0)
     }
-    return event.map { "look:   \(at($0.number)), to see that handler" }
+    return event.map { "look:   \(at($0.number))" }
   }
 
   private static func lastAction(in picture: RunPicture) -> Int? {

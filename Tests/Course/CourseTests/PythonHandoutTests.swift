@@ -13,7 +13,8 @@ struct PythonHandoutTests {
 
   /// Python's own words, and names that the pages suggest for what the student writes.
   private static let otherNames: Set<String> = [
-    "breakpoint", "global", "min", "pp", "last_term", "next_index", "peer", "pre_vote", "send_entries",
+    "async", "breakpoint", "global", "min", "pp", "last_term", "next_index", "peer", "pre_vote",
+    "send_entries",
     "table", "term_at", "voters", "deadline_ms", "is_paused", "on_", "math", "sqrt", "a1", "FORGED", "s1",
     "v0",
   ]

@@ -55,7 +55,7 @@ struct ReportedScreenTests {
     var transcript = ""
     for var command in report.commands {
       if command == "the footer's" {
-        command = String(try #require(transcript.firstMatch(of: /(?:look|field): +(lab replay [^,]+),/)).1)
+        command = String(try #require(transcript.firstMatch(of: /(?:look|field): +(lab replay .+)/)).1)
       }
       let result = try LabProcess.shell(
         command, in: course.appendingPathComponent(unit), environment: environment)
