@@ -786,7 +786,8 @@ function drawLabels(rows) {
 const violationWords = (() => {
   const name = facts.heading ?? facts.property;
   if (document.body.dataset.isProgress === "true") return t("{0} (up to here)", name);
-  return facts.rule ? t("{0}: violated here", name) : name;
+  // An exception breaks no stated rule.
+  return events[violation.event]?.lines?.end === "raised" ? name : t("{0}: violated here", name);
 })();
 function drawViolationLine() {
   if (violation.event == null || !contains(violation.event)) return;

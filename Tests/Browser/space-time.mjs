@@ -28,7 +28,7 @@ const text = id => page.evaluate(`document.getElementById(${JSON.stringify(id)})
 async function checkKeyboard() {
   const violation = await page.evaluate("spaceTime.picture.violation.event");
   assert.equal(await selected(), violation, "the page opens at the violation");
-  assert.match(await text("details"), /The property is violated/);
+  assert.match(await text("details"), /✘ .*(violated here|up to here)/);
   await page.evaluate("document.getElementById('diagram').focus()");
 
   const before = await shown();

@@ -67,11 +67,14 @@ package struct EventLines {
     let rest = changes.count > 1 ? "; …" : ""
     let room = columns - (line.text + " → " + rest).displayColumns
     let text = FieldSummary.text(of: [first], columns: columns)
-    // The end of a path may stand for it, but the values are whole.
-    let shortest =
-      text.displayColumns - first.path.text.displayColumns + (first.path.keys.last ?? "").displayColumns + 1
-    let isShortened = first.before != nil && first.after != nil && shortest <= room
-    if text.displayColumns <= room || isShortened { line.text += " → " + text.end(inColumns: room) + rest }
+    // A field's own name may stand for its path.
+    let name = text.firstRange(of: ".\(first.path.keys.last ?? ""): ")
+    let short = name.flatMap {
+      first.before != nil && first.after != nil ? "…" + text[$0.lowerBound...].dropFirst() : nil
+    }
+    if let fitting = [text, short].compactMap(\.self).first(where: { $0.displayColumns <= room }) {
+      line.text += " → " + fitting + rest
+    }
   }
 
   private func notes(of event: RunPicture.Event, atMost count: Int) -> [StoryLine] {

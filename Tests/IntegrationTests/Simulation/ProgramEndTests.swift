@@ -102,7 +102,7 @@ struct ProgramEndTests {
     let run = runner.replay(scenario, seed: 1, recorded: .crashed)
     let message = try #require(run.message)
     #expect(
-      message.english.contains(#"on n1: Fatal error: disk: the value under "boot" is a Int, not a UInt"#))
+      message.english.contains(#"of n1: Fatal error: disk: the value under "boot" is a Int, not a UInt"#))
     #expect(Set(message.values).isSuperset(of: ["boot", "Int", "UInt"]))
     #expect(try TraceText.records(run.trace).last?.text.english == "n1 starts, boot 2")
   }

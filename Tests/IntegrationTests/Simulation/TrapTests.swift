@@ -96,7 +96,7 @@ struct TrapTests {
       let code = trap.number == 6 ? Self.deeper : trap.code
       let place = "Sources/Cafe/Client+Traps.swift:\(Self.line(of: code))"
       #expect(result.outcome == .crashed, "\(trap.code)")
-      #expect(result.message?.english.contains("on n2") == true)
+      #expect(result.message?.english.contains("in a handler of n2") == true)
       #expect(
         result.message?.english.hasSuffix(": \(trap.said), \(place)") == true,
         "\(trap.code): \(result.message ?? "")"

@@ -20,7 +20,8 @@ extension RunPicture {
     violation.wrongStep = event.id
     violation.brokenStep = first
     violation.findings = [
-      "n\(event.node) breaks a rule in @\(event.number): \(first.seen) \(first.rule)"
+      Text(verbatim: "@\(event.number) ◀ ")
+        + "n\(event.node) breaks a rule at \(event.milliseconds) ms: \(first.seen) \(first.rule)"
     ]
   }
 }
