@@ -30,7 +30,7 @@ struct ReplayCommand: ParsableCommand {
     help: ArgumentHelp(
       "Show this event's handler: its input, your lines that ran, its changes and its effects. With "
         + "--step or --debug, stop there.", valueName: "event"))
-  var at: Int?
+  var at: EventNumber?
   @Flag(help: "With --at: show every iteration and every call.") var unfold: Bool = false
   @Option(
     help: ArgumentHelp(
@@ -79,6 +79,7 @@ struct ReplayCommand: ParsableCommand {
   }
 
   private var view: Replay.View {
+    let at = at?.value
     if step { return .steps(from: at) }
     if debug { return .debugger(event: at) }
     if compare { return .comparison }

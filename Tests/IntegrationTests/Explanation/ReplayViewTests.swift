@@ -79,7 +79,7 @@ struct ReplayViewTests {
     #expect(handler.contains(" 36 if isinstance(message, Rumor): → False"), "\(handler)")
     #expect(handler.split(separator: "\n").count < 24)
     let sender = String(try #require(handler.firstMatch(of: /by n\d in event (\d+)/)).1)
-    #expect(try lab(["replay", "--at", sender]).contains(/send Ack \(value=\d+\) to n\d/))
+    #expect(try lab(["replay", "--at", "@" + sender]).contains(/send Ack \(value=\d+\) to n\d/))
 
     let node = try #require(handler.firstMatch(of: /(n\d) receives/)).1
     let history = try lab(["replay", "--field", "\(node).open"])
