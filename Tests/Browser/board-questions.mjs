@@ -2,21 +2,20 @@
 //
 // One participant has shared a failure of 0A.echo. MARKUP is their question, and their code prints it.
 import assert from "node:assert/strict";
-import { chromium, openBrowser } from "./browser.mjs";
+import { checkInBrowser, chromium } from "./browser.mjs";
 
 if (!chromium) throw new Error("this test needs Chromium");
 
 const [address, token, markup] = process.argv.slice(2);
-const page = await openBrowser();
-const on = (selector, code) => page.evaluate(`document.querySelector(${JSON.stringify(selector)}).${code}`);
-const waitFor = selector => page.waitFor(`document.querySelector(${JSON.stringify(selector)}) !== null`);
+await checkInBrowser(async page => {
+  const on = (selector, code) => page.evaluate(`document.querySelector(${JSON.stringify(selector)}).${code}`);
+  const waitFor = selector => page.waitFor(`document.querySelector(${JSON.stringify(selector)}) !== null`);
 
-async function type(selector, text) {
-  await on(selector, "focus()");
-  await page.call("Input.insertText", { text });
-}
+  async function type(selector, text) {
+    await on(selector, "focus()");
+    await page.call("Input.insertText", { text });
+  }
 
-try {
   await page.open(`${address}/board#${token}`, { width: 1280, height: 800, scheme: "light" });
   await waitFor("[data-action=take]");
   await type("#assistant", "<b>Kim");
@@ -39,10 +38,4 @@ try {
   const diagram = await on("iframe", "srcdoc");
   assert.ok(diagram.includes("onerror=alert(1)") && !diagram.includes("<img"), "the diagram has the print as data");
   assert.equal(await on("iframe", "contentDocument"), null, "the diagram has another origin");
-  assert.deepEqual(page.errors, [], "the console has no errors");
-} catch (error) {
-  console.error("failed: " + error.message);
-  process.exitCode = 1;
-} finally {
-  page.close();
-}
+});

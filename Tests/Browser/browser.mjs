@@ -1,4 +1,5 @@
 // A headless Chromium driven over a pipe by its debugging protocol: no package is needed.
+import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { existsSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -103,4 +104,22 @@ export async function openBrowser() {
       program.once("exit", () => rmSync(folder, { recursive: true, force: true, maxRetries: 5 }));
     },
   };
+}
+
+/// Runs `check` with a new browser, and fails the process if it throws or the console has errors.
+export async function checkInBrowser(check) {
+  if (!chromium) {
+    console.log("skipped: there is no Chromium here");
+    process.exit(process.env.LAB_REQUIRE_BROWSER ? 1 : 0);
+  }
+  const page = await openBrowser();
+  try {
+    await check(page, selector => page.evaluate(`document.querySelector(${JSON.stringify(selector)})?.innerText`));
+    assert.deepEqual(page.errors, [], "the console has no errors");
+  } catch (error) {
+    console.error("failed: " + error.message);
+    process.exitCode = 1;
+  } finally {
+    page.close();
+  }
 }

@@ -3,15 +3,9 @@
 // The page is that of ReplayViewTests, whose node raises an exception on a second acknowledgement.
 import assert from "node:assert/strict";
 import { resolve } from "node:path";
-import { chromium, openBrowser } from "./browser.mjs";
+import { checkInBrowser } from "./browser.mjs";
 
-if (!chromium) {
-  console.log("skipped: there is no Chromium here");
-  process.exit(process.env.LAB_REQUIRE_BROWSER ? 1 : 0);
-}
-const page = await openBrowser();
-const text = selector => page.evaluate(`document.querySelector(${JSON.stringify(selector)})?.innerText`);
-try {
+await checkInBrowser(async (page, text) => {
   // What a browser's window leaves of a display of 1366 × 768.
   await page.open(resolve(process.argv[2]), { width: 1366, height: 650, scheme: "light" });
   const event = await page.evaluate("spaceTime.picture.violation.event");
@@ -25,10 +19,4 @@ try {
   assert.equal(await page.evaluate("document.querySelectorAll('aside img, aside b').length"), 0);
   await page.evaluate("[...document.querySelectorAll('#fields button')].find(button => button.textContent === 'open').click()");
   assert.match(await text("#field-history"), /History of n\d\.open[^]*@\d+ [^]*− open.*broadcast\.py:\d+/);
-  assert.deepEqual(page.errors, [], "the console has no errors");
-} catch (error) {
-  console.error("failed: " + error.message);
-  process.exitCode = 1;
-} finally {
-  page.close();
-}
+});

@@ -3,15 +3,9 @@
 // The page is one of week 1, whose nodes print "<b>tick</b> of NODE" whenever a timer fires.
 import assert from "node:assert/strict";
 import { resolve } from "node:path";
-import { chromium, openBrowser } from "./browser.mjs";
+import { checkInBrowser } from "./browser.mjs";
 
-if (!chromium) {
-  console.log("skipped: there is no Chromium here");
-  process.exit(process.env.LAB_REQUIRE_BROWSER ? 1 : 0);
-}
-const page = await openBrowser();
-const text = selector => page.evaluate(`document.querySelector(${JSON.stringify(selector)})?.innerText`);
-try {
+await checkInBrowser(async (page, text) => {
   await page.open(resolve(process.argv[2]), { width: 1280, height: 800, scheme: "light" });
   const { id, node } = await page.evaluate("spaceTime.picture.events.find(event => event.kind === 'timer')");
   await page.evaluate(`spaceTime.select(${id})`);
@@ -21,10 +15,4 @@ try {
   assert.match(await text("#disk"), /term: 1$/im);
   await page.evaluate(`spaceTime.select(spaceTime.picture.events.findIndex(event => event.node === ${node}))`);
   assert.match(await text("#fields"), /^currentTerm: 0$/m, "an earlier event shows the earlier state");
-  assert.deepEqual(page.errors, [], "the console has no errors");
-} catch (error) {
-  console.error("failed: " + error.message);
-  process.exitCode = 1;
-} finally {
-  page.close();
-}
+});

@@ -68,10 +68,7 @@ package struct EventLines {
     let room = columns - (line.text + " → " + rest).displayColumns
     let text = FieldSummary.text(of: [first], columns: columns)
     // A field's own name may stand for its path.
-    let name = text.firstRange(of: ".\(first.path.keys.last ?? ""): ")
-    let short = name.flatMap {
-      first.before != nil && first.after != nil ? "…" + text[$0.lowerBound...].dropFirst() : nil
-    }
+    let short = FieldSummary.textWithoutPath(of: first, columns: columns)
     if let fitting = [text, short].compactMap(\.self).first(where: { $0.displayColumns <= room }) {
       line.text += " → " + fitting + rest
     }

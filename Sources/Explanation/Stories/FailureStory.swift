@@ -12,9 +12,7 @@ public struct FailureStory: Sendable {
   /// The longest screen. Most leave their spare lines unused.
   public static let mostLines = 36
   /// The limit of the long form, which `lab replay` shows.
-  private static let maxReplayedLines: Int = 90
-  /// With the commands, the points and the next step, the verdict is within the last 20 lines.
-  private static let maxVerdictLines: Int = 14
+  static let maxReplayedLines: Int = 90
 
   public var scenario: String
   public var outcome: Outcome
@@ -107,64 +105,7 @@ public struct FailureStory: Sendable {
     return (timeline.lines + (usual.count <= room ? usual : state(atMost: room)), timeline)
   }
 
-  // MARK: What broke
-
-  /// The step rule that the marked step breaks. It stands here, so that it does not scroll away.
-  private func markedStep(columns: Int) -> [StoryLine] {
-    guard let event = picture?.violation.wrongStep, let broken = picture?.violation.brokenStep else {
-      return []
-    }
-    return StoryLine.wrapped(
-      Text(verbatim: "@\(event + 1) ◀ ") + "\(broken.seen) \(broken.rule)", columns: columns, indent: "  ",
-      atMost: 4, .red)
-  }
-
-  /// What a run said that broke no requirement, and the values on the line that raised an exception.
-  private func report(columns: Int, atMost limit: Int) -> [StoryLine] {
-    var message = message
-    if let parting, SideBySide(columns: columns) != nil {
-      message = [parting.introduction, parting.advice].joined(by: "\n")
-    }
-    var values: [StoryLine] = []
-    if let row = picture?.events.last(where: \.runsHandler)?.raisingRow,
-      row.values.contains(where: { !$0.isEmpty }),
-      let statement = picture?.statements?[row.statement]
-    {
-      var row = row
-      row.result = nil
-      values = StoryLine.wrapped(
-        "With its «values»: " + CodeListing.text(of: row, statement), columns: columns, indent: "    ",
-        atMost: 4, .bold)
-    }
-    return ReportLines.lines(
-      of: sources.locating(in: message.localized), afterCalls: values, columns: columns, atMost: limit)
-  }
-
-  private func verdict(columns: Int) -> [StoryLine] {
-    let limit =
-      isReplayed ? Self.maxReplayedLines / 2 : Self.maxVerdictLines - markedStep(columns: columns).count
-    guard let facts = picture?.facts, outcome == .failed else {
-      return [StoryLine("\(scenario) \(outcome.text(isAuthorsMistake: isAuthorsMistake))", .red)]
-        + report(columns: columns, atMost: limit - 1)
-    }
-    let heading: Text = "\(scenario) \(outcome.words): \(facts.headline)"
-    let cited: Text = heading + (facts.section.map { " (\($0))" } ?? "")
-    let isCited = isReplayed || cited.localized.displayColumns <= columns
-    let title = StoryLine.wrapped(isCited ? cited : heading, columns: columns, indent: "  ", atMost: 2, .red)
-    var end: [StoryLine] = []
-    if let expected = facts.expected {
-      end += StoryLine.wrapped("Expected: \(expected)", columns: columns, indent: "  ", atMost: 3)
-    }
-    if let rule = facts.rule {
-      let text: Text = facts.requirementStage.map { "The rule (\($0)): \(rule)" } ?? "The rule: \(rule)"
-      end += StoryLine.wrapped(text, columns: columns, indent: "  ", atMost: 5, .bold)
-    }
-    return title
-      + StoryLine.wrapped(facts.evidence, columns: columns, atMost: max(4, limit - title.count - end.count))
-      + end
-  }
-
-  // MARK: Which run it is, and what next
+  // MARK: Which run it is
 
   private func introduction(columns: Int, skipsEvents: Bool) -> [StoryLine] {
     var parts: [Text] = []
@@ -194,31 +135,5 @@ public struct FailureStory: Sendable {
   private func text(of size: RunSize) -> Text {
     isReplayed || min(size.events, size.nodes) == 1
       ? size.words : "\(size.events) events on \(size.nodes) nodes"
-  }
-
-  private var commands: [StoryLine] {
-    guard outcome != .notImplemented else { return [] }
-    var lines: [StoryLine] = []
-    if let again { lines.append(StoryLine("again:  \(again)")) }
-    let replay = failure.map { ReplayCommands(failure: $0, isWhole: isWhole) }
-    if outcome != .nonDeterministic, let picture, let question = replay?.firstQuestion(about: picture) {
-      lines.append(StoryLine(question))
-    }
-    if let replay, again == nil { lines += otherViews(replay) }
-    if let pictureFile { lines.append(StoryLine("see:    \(pictureFile), in a browser")) }
-    if let historyFile {
-      lines.append(StoryLine("check:  lab check-history --model kv \(historyFile)"))
-    }
-    return lines
-  }
-
-  private func otherViews(_ replay: ReplayCommands) -> [StoryLine] {
-    let walk = StoryLine("walk:   \(replay.start) --step")
-    guard isReplayed, outcome == .failed else { return [walk] }
-    // The nearest run that does not fail is the same but for a fault.
-    let compare = StoryLine("why:    \(replay.start) --compare, beside the nearest run that does not fail")
-    return (isComparable ? [compare] : []) + [
-      walk, StoryLine("stop:   \(replay.start) --debug, in a debugger"),
-    ]
   }
 }

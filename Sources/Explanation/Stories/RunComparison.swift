@@ -67,7 +67,9 @@ public struct RunComparison: Sendable {
     let common = zip(left, right).prefix { $0.key == $1.key }.count
     if common > 0 {
       let last = left[common - 1]
-      lines += StoryLine.wrapped("Both runs are the same up to: " + last.brief, columns: columns, atMost: 2)
+      lines += StoryLine.wrapped(
+        "Both runs are the same up to: " + Self.numbered(last.brief, last.number), columns: columns, atMost: 2
+      )
     }
     lines.append(StoryLine())
     // What both runs do alike explains no difference.
@@ -78,7 +80,9 @@ public struct RunComparison: Sendable {
     if let sides { lines.append(sides.row("fails", "passes", .grey)) }
     var (told, room) = (0, Self.mostLines)
     for row in rows {
-      let text = self.lines(of: row, sides, columns: columns)
+      // Only the failing run can be asked about, so only its events have numbers.
+      let numbered = row.left.map { Self.numbered($0, row.number) }
+      let text = self.lines(of: (numbered, row.right), sides, columns: columns)
       guard text.count <= room else { break }
       lines += text
       (told, room) = (told + 1, room - text.count)
@@ -90,6 +94,10 @@ public struct RunComparison: Sendable {
       indent: "  ",
       atMost: 2, .red)
     return lines
+  }
+
+  private static func numbered(_ text: Text, _ number: Int?) -> Text {
+    number.map { Text(verbatim: "@\($0) ") + text } ?? text
   }
 
   private func lines(of row: (left: Text?, right: Text?), _ sides: SideBySide?, columns: Int)
@@ -130,7 +138,11 @@ public struct RunComparison: Sendable {
     return [StoryLine("Where n\(node) differs at \(end.microseconds / 1_000) ms:", .bold)] + rows
   }
 
+  /// `number` is that of the left event.
+  private typealias Row = (left: Text?, right: Text?, number: Int?)
+
   private struct Told {
+    let number: Int
     let key: String
     let text: Text
     /// Without what messages carry.
@@ -156,19 +168,19 @@ public struct RunComparison: Sendable {
       let reply: Text = event.effects.first { $0.kind == .reply }?.briefWords.map { " → \($0)" } ?? ""
       let text: Text = "\(event.milliseconds) ms  \(event.story)\(reply)\(fields)"
       return Told(
-        key: "\(event.timeMicroseconds) \(event.kind) \(text.values)", text: text,
+        number: event.number, key: "\(event.timeMicroseconds) \(event.kind) \(text.values)", text: text,
         brief: "\(event.milliseconds) ms  \(event.briefStory)\(reply)\(fields)")
     }
   }
 
   /// What one has and the other has not stands alone in its row.
-  private static func rows(_ left: [Told], _ right: [Told]) -> [(left: Text?, right: Text?)] {
+  private static func rows(_ left: [Told], _ right: [Told]) -> [Row] {
     let changes = right.map(\.key).difference(from: left.map(\.key))
     let gone = Set(
       changes.removals.map { change in if case .remove(let place, _, _) = change { place } else { -1 } })
     let new = Set(
       changes.insertions.map { change in if case .insert(let place, _, _) = change { place } else { -1 } })
-    var rows: [(left: Text?, right: Text?)] = []
+    var rows: [Row] = []
     var (first, second) = (0, 0)
     while first < left.count || second < right.count {
       let (isGone, isNew) = (gone.contains(first), new.contains(second))
@@ -176,17 +188,19 @@ public struct RunComparison: Sendable {
         // Two that differ in what a message carries alone are told with that.
         let isAlike = left[first].brief == right[second].brief
         rows.append(
-          isAlike ? (left[first].text, right[second].text) : (left[first].brief, right[second].brief))
+          isAlike
+            ? (left[first].text, right[second].text, left[first].number)
+            : (left[first].brief, right[second].brief, left[first].number))
         (first, second) = (first + 1, second + 1)
       } else if isGone {
-        rows.append((left[first].brief, nil))
+        rows.append((left[first].brief, nil, left[first].number))
         first += 1
       } else if isNew {
-        rows.append((nil, right[second].brief))
+        rows.append((nil, right[second].brief, nil))
         second += 1
       } else {
         guard first < left.count, second < right.count else { break }
-        rows.append((left[first].brief, right[second].brief))
+        rows.append((left[first].brief, right[second].brief, left[first].number))
         (first, second) = (first + 1, second + 1)
       }
     }

@@ -89,6 +89,11 @@ struct ReplayViewTests {
     #expect(
       steps.output.contains("✘ raises KeyError") && steps.output.contains("The history of \(node).open:"))
 
+    #expect(try lab(["replay", "--field", "\(node.uppercased()).open"]) == history)
+    let comparison = try lab(["replay", "--compare"])
+    #expect(comparison.contains("the same without the duplicate of"), "\(comparison)")
+    #expect(try comparison.contains(Regex("@\(number) .* receives Ack")), "\(comparison)")
+
     #expect(try lab(["replay", "--at", "9999"], status: 64).contains("they are 1 to \(number)"))
     #expect(try lab(["replay", "--field", "\(node).opn"], status: 64).contains("keys are: peers, open"))
     let shared = try String(
@@ -96,6 +101,8 @@ struct ReplayViewTests {
     #expect(shared.contains("nodeCount") && !shared.contains("onerror"), "a shared diagram has no code")
 
     let page = folder.appendingPathComponent(String(try #require(screen.firstMatch(of: /see: +(\S+),/)).1))
+    try FileManager.default.removeItem(at: page)
+    _ = try lab(["replay", "--compare"])
     let script = LabProcess.repository.path + "/Tests/Browser/handler-code.mjs"
     let browser = try LabProcess.shell("node '\(script)' '\(page.path)' \(number)", in: folder)
     #expect(browser.status == 0, "\(browser.errors)")

@@ -22,6 +22,14 @@ package struct Replay {
     /// How to stop a debugger at an event, or else where the run fails.
     case debugger(event: Int?)
     case comparison
+
+    /// Whether it is about one handler or field, and leaves the failure's files as they are.
+    var isQuestion: Bool {
+      switch self {
+      case .handler, .field: true
+      case .story, .steps, .debugger, .comparison: false
+      }
+    }
   }
 
   private let view: View
@@ -75,6 +83,10 @@ package struct Replay {
     let picture = try FailurePictures.picture(
       of: result, failure.scenario, in: failure.suite, seed: failure.seed, failure.alterations,
       Experiments(on: result, of: failure.scenario, seed: failure.seed, failure.alterations, runner: runner))
+    var page: String?
+    if let picture, !hasPassed, !view.isQuestion {
+      page = try pictures.keep(picture, result, failure.alterations, failure: failure.number)
+    }
     try list(result, of: failure)
     let questions = ReplayQuestions(failure: failure, picture: picture)
     switch view {
@@ -94,9 +106,6 @@ package struct Replay {
       let prints = picture.map(PrintListing.foldedLines) ?? []
       Screen.say(prints.isEmpty ? [] : [StoryLine()] + prints)
       guard result.outcome != .passed else { return result }
-      let page = try picture.map {
-        try pictures.keep($0, result, failure.alterations, failure: failure.number)
-      }
       let history = try pictures.keepHistory(of: result, failure.scenario, failure: failure.number)
       tell(
         failure, runner, result, picture, page, history, in: course)
@@ -109,9 +118,8 @@ package struct Replay {
     -> LineRecording?
   {
     switch view {
-    case .story: return run.outcome == .passed ? nil : .latest
+    case .story, .debugger, .comparison: return run.outcome == .passed ? nil : .latest
     case .field, .steps: return .all
-    case .debugger, .comparison: return nil
     case .handler(let event, _):
       let facts = RunFacts(
         suite: failure.suite, scenario: failure.scenario, seed: failure.seed,
@@ -171,8 +179,8 @@ package struct Replay {
     _ failure: RecordedFailure, _ runner: SuiteRunner, _ result: SuiteRunner.SeedResult,
     _ picture: RunPicture?
   ) throws {
-    guard let picture, result.outcome == .failed else {
-      throw UsageError("--compare needs a run that violates a property")
+    guard let picture, result.canBeCompared else {
+      throw UsageError("--compare needs a run that violates a property, raises an exception or traps")
     }
     guard failure.alterations.script == nil else {
       throw UsageError("--compare needs a failure of lab test. Try: lab replay \(failure.number) --step")
@@ -217,10 +225,15 @@ package struct Replay {
     let search = NearestPass(
       runner, failure.scenario, seed: failure.seed, failure.alterations, maxTries: 10)
     story.isComparable =
-      result.outcome == .failed && failure.alterations.script == nil && search.exists(result)
+      result.canBeCompared && failure.alterations.script == nil && search.exists(result)
     Screen.say()
     let columns = Screen.storyColumns()
     Screen.say(story.lines(columns: columns))
     LastFailure(story, of: failure.suite).save(failure.suite, in: course)
   }
+}
+
+extension SuiteRunner.SeedResult {
+  /// A hang is left out, because every try would wait for it again.
+  fileprivate var canBeCompared: Bool { outcome == .failed || outcome == .crashed }
 }

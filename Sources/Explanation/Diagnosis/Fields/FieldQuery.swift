@@ -11,7 +11,7 @@ package struct FieldQuery: Sendable, Hashable {
   package init?(_ text: String) {
     let dotted = Self.plain(text).replacing(/[\[{]/, with: ".").filter { !"]}".contains($0) }
     var parts = dotted.split(separator: ".")
-    node = parts.first?.wholeMatch(of: /n([0-9]{1,4})/).flatMap { Int($0.1) }
+    node = parts.first?.wholeMatch(of: /[nN]([0-9]{1,4})/).flatMap { Int($0.1) }
     if node != nil { parts.removeFirst() }
     if parts.first == "self" { parts.removeFirst() }
     guard !parts.isEmpty else { return nil }

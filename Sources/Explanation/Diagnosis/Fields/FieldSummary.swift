@@ -29,6 +29,15 @@ package enum FieldSummary {
     return shown.count < changes.count ? text + "; …" : text
   }
 
+  /// A changed field of a nested record, with "…" for the path to that record. Nil for any other change.
+  package static func textWithoutPath(of change: ValueChange, columns: Int) -> String? {
+    let path = change.path
+    guard path.keys.count > 1, !path.isElement, change.before != nil, change.after != nil else { return nil }
+    let room = columns - abbreviated(path.text).displayColumns - ": ".count
+    let values = values(of: change, columns: room) { _, _ in false }
+    return "…\(path.text(from: path.keys.count - 1)): \(values)"
+  }
+
   private static func values(
     of change: ValueChange, columns: Int, preferring isPreferred: InspectedValue.Preference
   ) -> String {
