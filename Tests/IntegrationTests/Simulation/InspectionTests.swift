@@ -7,6 +7,7 @@ import StudentCommands
 import TerminalOutput
 import Testing
 import WeekDiagrams
+import Weeks
 
 @Suite("Looking inside a node", .serialized, .courseFolder)
 struct InspectionTests {
@@ -43,6 +44,19 @@ struct InspectionTests {
     guard !isApart else { return }
     let send = try #require(beat.effects.first { $0.kind == .send })
     #expect(send.callers?.first == send.source && send.callers?.last?.hasPrefix("Raft/Raft.swift:") == true)
+  }
+
+  @Test func `A message from a provided node has its contents`() throws {
+    let student = try StudentCourse(of: Suites.week3)
+    let runner = SuiteRunner(program: try student.build(.release), baseSeed: 1)
+    let scenario = try student.scenario("3B.calm")
+    let run = runner.inspected(runner.replay(scenario, seed: 1, recorded: .passed), of: scenario, seed: 1)
+    let facts = RunFacts(suite: student.suite, scenario: scenario, seed: 1, result: run)
+    let diagram = try RunPicture(trace: run.trace, about: facts, inspection: run.inspection)
+    let received = diagram.messages.filter {
+      facts.isGiven($0.from) && !facts.isGiven($0.to) && !$0.arrivals.isEmpty
+    }
+    #expect(!received.isEmpty && received.allSatisfy { $0.contents != nil })
   }
 
   @Test func `A print cannot pass for the crash report, and survives the trap`() throws {
