@@ -376,7 +376,7 @@ let testTargets: [Target] = [
       "ArgumentParser", "Checkers", "CourseFolder", "Curriculum", "Decisions", "Diagnosis", "Exports",
       "GradePolicy", "GradebookDatabase", "Intake", "Languages", "Localization", "Platform",
       "ProgressDatabase", "Runner",
-      "Settings", "SharedRecords", "Submissions", "TestSupport", "Weeks", "lab",
+      "Settings", "SharedRecords", "Submissions", "TestSupport", "Verification", "Weeks", "lab",
     ], exclude: ["Help", "Releases"]),
 ]
 

@@ -12,7 +12,7 @@ mutant_seed=ede8676faab5297
 has_plans() { [[ $1 =~ ^(week0|week1|week3|byzantine)$ ]]; }
 
 # Whether lab next checks steps in a unit.
-has_steps() { compgen -G "Labs/$1-*/steps.tsv" >/dev/null; }
+has_steps() { compgen -G "Labs/$1-*/steps.tsv" >/dev/null || [ -f "Labs/exercises/$1/steps.tsv" ]; }
 
 # Whether a tier of Tests/run has the tests that need the sandbox, a browser, Slurm or a Debian root.
 needs_system() { [[ $1 = system || $1 = all ]]; }

@@ -4,6 +4,8 @@ import Languages
 
 extension ExerciseFolder {
   private static let patchFolders: [String] = ["mutants", "variants", "shortcuts"]
+  /// These have a folder of patches per stage.
+  private static let stepFolders: [String] = ["steps", "step-mutants"]
   private static let solutionFolders: [String] = ["solution", "designs"]
 
   /// The paths of the files that students get as they are. A file that `lab` does not know stays private.
@@ -20,14 +22,17 @@ extension ExerciseFolder {
     return try SourceFiles.all(in: url).filter { path in
       let parts = path.split(separator: "/").map(String.init)
       let isInLanguage = parts.count > 2 && ProgrammingLanguages.all.contains { $0.id == parts[1] }
-      let isPatch = Self.patchFolders.contains(parts[0]) && parts.count == 3 && path.hasSuffix(".patch")
+      let isInPatchFolder =
+        Self.patchFolders.contains(parts[0]) && parts.count == 3
+        || Self.stepFolders.contains(parts[0]) && parts.count == 4
+      let isPatch = isInPatchFolder && path.hasSuffix(".patch")
       let isAuthorsCode = isInLanguage && (isPatch || Self.solutionFolders.contains(parts[0]))
       return !used.contains(path) && !isAuthorsCode && !parts.contains { $0.hasPrefix("_") }
     }
   }
 
   static func isInPrivateFolder(_ path: String) -> Bool {
-    (patchFolders + solutionFolders).contains { path.hasPrefix($0 + "/") }
+    (patchFolders + stepFolders + solutionFolders).contains { path.hasPrefix($0 + "/") }
   }
 
   /// The paths of its translations, which may include those of private checks.

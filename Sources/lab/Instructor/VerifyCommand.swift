@@ -30,19 +30,20 @@ struct VerifyCommand: ParsableCommand {
 
   /// The checks besides that the solution or the other designs pass.
   private var otherChecks: Int {
-    maintenance.checkCount + [checks.mutants, checks.shortcuts, checks.generate != nil].count { $0 }
+    maintenance.checkCount
+      + [checks.mutants, checks.shortcuts, checks.steps, checks.generate != nil].count { $0 }
   }
 
   private var hasOtherCheck: Bool { otherChecks > 0 }
 
   private var usesPatches: Bool {
-    checks.mutants || checks.variants || checks.shortcuts || maintenance.usesPatches
+    checks.mutants || checks.variants || checks.shortcuts || checks.steps || maintenance.usesPatches
   }
 
   /// Whether all that is asked for goes by `--scenarios`. Any other check would pass them over.
   private var heedsScenarios: Bool {
     let runsPlainMutants = checks.mutants && !maintenance.write && !maintenance.explore
-    return otherChecks == maintenance.countUsingScenarios + (runsPlainMutants ? 1 : 0)
+    return otherChecks == maintenance.countUsingScenarios + [runsPlainMutants, checks.steps].count { $0 }
   }
 
   func validate() throws {
@@ -58,7 +59,7 @@ struct VerifyCommand: ParsableCommand {
     }
     if part.only != nil || maintenance.shard != nil, !usesPatches {
       throw ValidationError(
-        "--only and --shard select patches, so add --mutants, --variants or --shortcuts. To select stages, use "
+        "--only and --shard select patches, so add --mutants, --variants, --shortcuts or --steps. To select stages, use "
           + "--scenarios"
       )
     }
@@ -67,9 +68,10 @@ struct VerifyCommand: ParsableCommand {
         "--scenarios needs --mutants, --soak, --digests, --smaller-runs, --step-rules, --steps, --hunts, --variants or --gaps --write, or no check at all"
       )
     }
-    if maintenance.steps, part.seeds != nil || maintenance.design != nil {
-      throw ValidationError("--steps takes neither --seeds nor --design. For few seeds, add --quick")
+    if checks.steps, part.seeds != nil {
+      throw ValidationError("--steps does not take --seeds. For few seeds, add --quick")
     }
+    if part.quick, !checks.steps { throw ValidationError("--quick needs --steps") }
     if maintenance.mistakes, !checks.mutants { throw ValidationError("--mistakes needs --mutants") }
     if let language = code.language, language.id != ProgrammingLanguages.standard.id,
       maintenance.needsStandardLanguage
@@ -134,6 +136,11 @@ struct VerifyCommand: ParsableCommand {
     if checks.mutants { try verifier.verifyMutants(suite, base) }
     if checks.shortcuts {
       try verifier.verifyShortcuts(suite, in: code.language.map { [$0] } ?? suite.languages, base)
+    }
+    if checks.steps {
+      let languages =
+        suite.exercise == nil ? [suite.language] : Verifier.languages(of: suite, chosen: code.language)
+      try verifier.verifySteps(suite, in: languages, base, isQuick: part.quick)
     }
     if checks.variants, !maintenance.stepRules { try verifier.verifyVariants(suite, base) }
     if let count = checks.generate { try verifier.verifyGeneratedMutants(suite, base, count: count) }

@@ -43,9 +43,6 @@ struct VerifyMaintenance: ParsableArguments {
       "Check that the designs (or, with --variants, the variants) break no step rule. Uses 100 seeds per scenario unless you set --seeds."
   )
   var stepRules: Bool = false
-  @Flag(help: "With --python: check that each step of lab next fails before its patch, and passes after it.")
-  var steps: Bool = false
-  @Flag(help: "With --steps: run only a few seeds of the checks that should pass.") var quick: Bool = false
   @Flag(help: "Check that the diagrams of the handouts' common mistakes still match the mutants' runs.")
   var pictures: Bool = false
   @Flag(help: "Check that every mutant has a failure signature, which lab diagnose needs.")
@@ -70,25 +67,23 @@ struct VerifyMaintenance: ParsableArguments {
   var checkCount: Int {
     [
       determinism, margins, shrinking, screens, smallerRuns, pictures, signatures, gaps, hunts, stepRules,
-      steps,
     ].count { $0 }
   }
 
   /// How many of those respect `--scenarios`.
-  var countUsingScenarios: Int { [smallerRuns, stepRules, steps, hunts, gaps && write].count { $0 } }
+  var countUsingScenarios: Int { [smallerRuns, stepRules, hunts, gaps && write].count { $0 } }
 
   var usesPatches: Bool { margins || shrinking || screens || pictures || signatures || gaps && write }
 
   var needsStandardLanguage: Bool { pictures || signatures || gaps || mistakes || write }
 
   var needsBuiltInWeek: Bool {
-    [explore, pictures, signatures, gaps, hunts, steps, stepRules, mistakes, margins].contains(true)
+    [explore, pictures, signatures, gaps, hunts, stepRules, mistakes, margins].contains(true)
   }
 
   func validate() throws {
     if program != nil, !digests { throw ValidationError("--program needs --digests") }
     if output != nil, !screens { throw ValidationError("--output needs --screens") }
-    if quick, !steps { throw ValidationError("--quick needs --steps") }
     if design != nil, digests || determinism || smallerRuns || pictures || signatures {
       throw ValidationError("this check uses only the reference solution, so leave out --design")
     }
@@ -98,7 +93,6 @@ struct VerifyMaintenance: ParsableArguments {
   /// Runs the checks that `checkCount` counts.
   func runChecks(of suite: Suite, with verifier: Verifier, _ base: UInt64) throws {
     if stepRules { try verifier.verifyStepRules(suite, base) }
-    if steps { try verifier.verifySteps(suite, base, isQuick: quick) }
     if determinism { try Verifier.verifyDeterminism(suite, base, runs: runs > 1 ? runs : 1_000) }
     if margins { try verifier.verifyMargins(suite, base) }
     if shrinking { try verifier.verifyShrinking(suite, base) }

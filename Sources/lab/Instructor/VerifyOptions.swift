@@ -9,6 +9,10 @@ struct VerifyChecks: ParsableArguments {
     help:
       "Run the shortcuts (programs that skip a stage's subject). Each must stay within its limit of points.")
   var shortcuts: Bool = false
+  @Flag(
+    help:
+      "Check that each step of lab next fails before its patch, passes after it, and fails with its mutant.")
+  var steps: Bool = false
   @Option(
     help: ArgumentHelp(
       "Generate this many mutants from the designs at random, and list those that survive.",
@@ -30,5 +34,6 @@ struct VerifySelection: ParsableArguments {
   @Option(help: "Only the patches whose names contain this text, or one of several with commas between.")
   var only: String?
   @Option(help: "The number of seeds per scenario. Slow scenarios run fewer.") var seeds: Int?
+  @Flag(help: "With --steps: run only a few seeds of the checks that should pass.") var quick: Bool = false
   @Option(help: "The base seed, in hexadecimal.") var seed: String?
 }

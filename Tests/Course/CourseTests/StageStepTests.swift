@@ -8,7 +8,11 @@ import Testing
 import Weeks
 
 struct StageStepTests {
-  private static let stages = ["0A", "0B", "0C", "1A", "1B", "1C", "2A", "2C", "3B", "3C", "3F", "4A", "4B"]
+  private static let stages = [
+    "0A", "0B", "0C", "1A", "1B", "1C", "1D", "1E", "2A", "2B", "2C", "2D", "2E", "3A", "3B", "3C", "3D",
+    "3E",
+    "3F", "4A", "4B", "4C", "4D", "4E",
+  ]
 
   private func words(_ text: String) -> Int { text.split(whereSeparator: \.isWhitespace).count }
 

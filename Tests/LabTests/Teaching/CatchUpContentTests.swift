@@ -39,8 +39,7 @@ struct CatchUpContentTests {
       let available = CatchUpCode.availableStages(of: suite, in: LabProcess.repository)
       #expect(Set(suite.stages.flatMap(\.needs)).subtracting(available) == [], "\(suite.language.name)")
       for stage in available {
-        let folder = CatchUpCode.folder(of: stage, suite, in: LabProcess.repository)
-        #expect(FileManager.default.fileExists(atPath: folder.path))
+        #expect(StepPatches(of: suite, in: LabProcess.repository).patches(of: stage) != [])
       }
     }
   }

@@ -7,8 +7,8 @@ import SharedRecords
 
 /// A week's sources with the solution up to a stage, and the starter's gaps for the rest.
 package struct CatchUpCode {
-  /// In a stage's folder, the list of files that it takes from the reference solution.
-  private static let listName: String = "from-solution.txt"
+  /// The ids of the stages that later ones build on, one per line.
+  private static let stageList: String = "Solutions/Steps/catch-up.txt"
 
   /// The week, in the code's programming language.
   package let suite: Suite
@@ -31,33 +31,17 @@ package struct CatchUpCode {
 
   /// The ids of the stages that catch-up code can end with.
   package static func availableStages(of suite: Suite, in repository: URL) -> [String] {
-    // A stage with steps but without catch-up code has no folder in the standard language.
-    let standard = suite.written(in: ProgrammingLanguages.standard)
-    return suite.stages.map(\.id).filter {
-      FileManager.default.fileExists(atPath: folder(of: $0, standard, in: repository).path)
-    }
+    let list = try? String(contentsOf: repository.appendingPathComponent(stageList), encoding: .utf8)
+    let listed = Set((list ?? "").split(whereSeparator: \.isWhitespace).map(String.init))
+    return suite.exercise == nil ? suite.stages.map(\.id).filter(listed.contains) : []
   }
 
-  /// Applies the files and patches of each available stage, up to the last, to the starter.
+  /// Applies the patches of each available stage, up to the last, to the starter.
   package init(_ suite: Suite, through lastStage: String, in repository: URL) throws {
     self.suite = suite
     stages = Self.availableStages(of: suite, in: repository).prefix { $0 != lastStage } + [lastStage]
-    files = try GradedPackage.starter(of: suite)
+    files = try StepPatches(of: suite, in: repository).sources(solving: stages)
     let layout = suite.language.layout
-    for folder in stages.map({ Self.folder(of: $0, suite, in: repository) }) {
-      for path in try SourceFiles.all(in: folder).sorted() {
-        let content = try Data(contentsOf: folder.appendingPathComponent(path))
-        if layout.isStudentSource(path, of: suite) { files[path] = content }
-        if path.hasSuffix(".patch") {
-          try UnifiedPatch(file: folder.appendingPathComponent(path)).apply(to: &files)
-        }
-        guard path == Self.listName else { continue }
-        for listed in String(decoding: content, as: UTF8.self).split(separator: "\n").map(String.init) {
-          files[listed] = try Data(
-            contentsOf: suite.solutionFolder(in: repository).appendingPathComponent(listed))
-        }
-      }
-    }
     let notice: Text =
       "The course provided the code for \(stages.joined(separator: ", ")). Keep this file: it tells the grader so."
     files[layout.moduleFolders(of: suite)[0] + CatchUpMarker.name(for: stages) + layout.sourceSuffix] =
@@ -74,12 +58,5 @@ package struct CatchUpCode {
     suite = week.written(in: sources.language)
     stages = week.stages.map(\.id).filter(marked.contains)
     files = sources.files
-  }
-
-  /// The patches of a stage's steps, if this language has them, or else the stage's catch-up files.
-  package static func folder(of stage: String, _ suite: Suite, in repository: URL) -> URL {
-    let steps = repository.appendingPathComponent("Solutions/Steps/\(suite.language.id)/\(stage)")
-    return FileManager.default.fileExists(atPath: steps.path)
-      ? steps : repository.appendingPathComponent("Solutions/CatchUp/\(suite.language.id)/\(stage)")
   }
 }

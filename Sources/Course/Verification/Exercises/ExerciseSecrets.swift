@@ -74,7 +74,7 @@ package struct ExerciseSecrets {
   }
 
   private func otherSecrets() throws -> [Secret] {
-    var secrets = try ["mutants", "variants", "shortcuts"].flatMap(paths).map {
+    var secrets = try ["mutants", "variants", "shortcuts", "steps", "step-mutants"].flatMap(paths).map {
       Secret(path: $0, lines: try lines(of: $0), ownLines: [])
     }
     if exercise.hasPrivateChecks {

@@ -24,6 +24,27 @@ struct ExerciseAuthorTests {
     #expect(try exercise.run("ls exercises") == "ids")
   }
 
+  @Test func `An author's steps are verified, and each wrong patch is named`() throws {
+    let exercise = try NewExercise()
+    let verify = "lab verify ids --steps --quick --seed 1"
+    #expect(try exercise.run(verify).contains("✔ IA in Python, steps: 2"))
+    let rows = try exercise.read("steps.tsv")
+    try exercise.write("IA\tall\tIA.partitions\nIA\tall\tIA.partitions\n", to: "steps.tsv")
+    let weak = try exercise.run(verify, status: 1)
+    #expect(weak.contains("step 2 passes before its patch") && weak.contains("passes with 02-not-restored"))
+    try exercise.write(rows, to: "steps.tsv")
+
+    let first = "steps/python/IA/01-own-ids.patch"
+    try exercise.replace("self.count * self.size + self.index", with: "self.count", in: first)
+    #expect(try exercise.run(verify, status: 64).contains(/02-survive-a-crash.patch:\d+: this hunk fits 0/))
+    try exercise.run("rm -r exercises/ids/step-mutants exercises/ids/steps/python/IA/02*")
+    #expect(try exercise.run(verify, status: 64).contains("It has: 01-own-ids.patch"))
+    try exercise.write("IA\tall\tIA.partitions\n", to: "steps.tsv")
+    let wrong = try exercise.run(verify, status: 1)
+    #expect(
+      wrong.contains("step 1 fails after step 1") && wrong.contains("step 1 has no mutant in exercises/ids/"))
+  }
+
   @Test func `Each way of being unsound is reported`() throws {
     let exercise = try NewExercise()
     try exercise.replace("if first is not event:", with: "if False:")
