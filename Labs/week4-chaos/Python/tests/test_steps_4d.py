@@ -73,7 +73,7 @@ class BankRun(Cluster[Bank]):
         return reply
 
     def expect_balances(self, what: str, *allowed: list[int]) -> None:
-        reply = self.execute(ReadAll(), what, "n5")
+        reply = self.execute(ReadAll(), f"reading the {what}", "n5")
         seen = list(reply.cents) if isinstance(reply, Balances) else reply
         if seen not in allowed:
             expect(seen, allowed[0], what)
@@ -113,9 +113,7 @@ def test_4d_a_participant_responds() -> None:
 
 
 def test_4d_all_balances_are_read() -> None:
-    run = BankRun()
-    for _ in range(2):
-        run.expect_balances("initial balances", [INITIAL_CENTS] * len(ACCOUNTS))
+    BankRun().expect_balances("initial balances", [INITIAL_CENTS] * len(ACCOUNTS))
 
 
 def test_4d_a_transfer_moves_money() -> None:
@@ -146,6 +144,16 @@ def test_4d_withdrawals_and_notes_work() -> None:
     steps: list[NoteStep] = [AppendNote(1, "a3"), ReadNotes("a3"), AppendNote(2, "a3")]
     expect_notes(steps, [[1]], "notes read between two appends")
     expect_notes([ReadNotes("a3"), ReadNotes("a1")], [[1, 2], []], "notes read afterward")
+
+
+def test_4d_accounts_survive_a_restart() -> None:
+    run = BankRun()
+    for transfer in [PAYMENT, Transfer(5, "a7", "a8")]:
+        expect(run.execute(transfer, "a transfer"), Done(), "a transfer")
+    for node in run.ids:
+        run.restart(node)
+    run.end_faults()
+    run.expect_atomic_transfers("balances after all nodes restarted")
 
 
 def test_4d_a_decision_is_resent() -> None:

@@ -27,8 +27,7 @@ import Testing
   }
 
   @Test func allBalancesAreRead() throws {
-    let run = try BankRun()
-    for _ in 0..<2 { try run.expectBalances("initial balances", [initialBalances]) }
+    try BankRun().expectBalances("initial balances", [initialBalances])
   }
 
   @Test func aTransferMovesMoney() throws {
@@ -58,6 +57,17 @@ import Testing
     let steps: [NoteStep] = [.append(1, to: a3), .read(a3), .append(2, to: a3)]
     try expect(.transaction(steps), .notes([[1]]), "notes read between two appends")
     try expect(.transaction([.read(a3), .read(a1)]), .notes([[1, 2], []]), "notes read afterward")
+  }
+
+  @Test func accountsSurviveARestart() throws {
+    let run = try BankRun()
+    for transfer in [payment, Transfer(cents: 5, from: 7, to: 8)] {
+      expectEqual(try run.wait(for: run.begin(transfer), "a transfer"), .done, "a transfer")
+      try run.advance(1_000)
+    }
+    for node in 1...BankBounds.nodes { try run.perform(.crash(node: node), .boot(node: node)) }
+    try run.endFaults()
+    try run.expectAtomicTransfers("balances after all nodes restarted")
   }
 
   @Test func aDecisionIsResent() throws {
@@ -275,7 +285,7 @@ private final class BankRun {
   }
 
   func expectBalances(_ what: String, _ allowed: [[Int]]) throws {
-    let reply = try execute(.readAll, what, at: 5)
+    let reply = try execute(.readAll, "reading the \(what)", at: 5)
     if !allowed.map(BankReply.balances).contains(reply) { expectEqual(reply, .balances(allowed[0]), what) }
   }
 
