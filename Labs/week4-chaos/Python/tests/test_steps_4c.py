@@ -82,6 +82,20 @@ def test_4c_the_other_instance_is_called_after_an_error() -> None:
                 expect(count_fresh(run.page("u1", when)), 3, f"fresh sections {when}")
 
 
+def test_4c_a_slow_call_is_hedged() -> None:
+    for behavior, when in [
+        (InstanceBehavior(InstanceOutcome.SILENCE), "after no response"),
+        (InstanceBehavior(delay_ms=(90, 200)), "after a slow answer"),
+    ]:
+        for side in range(2):
+            run = GatewayRun()
+            run.set_network(duplication=0.5)
+            for part in PagePart:
+                run.request(behavior, to=part.instances[side])
+            for _ in range(3):
+                expect(count_fresh(run.page("u1", when)), 3, f"fresh sections {when}")
+
+
 def test_4c_the_newest_answer_is_cached() -> None:
     for outcome, when in FAULTS.items():
         run = GatewayRun()

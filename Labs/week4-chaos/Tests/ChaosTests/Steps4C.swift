@@ -14,11 +14,7 @@ import Testing
   @Test func allPartsAreRequestedAtOnce() throws {
     let cluster = try GatewayCluster()
     // The instances answer after at most 90 ms, but no answer reaches the gateway before 110 ms.
-    let link = LinkProfile(delayMicroseconds: 50_000...50_000)
-    for instance in 1..<cluster.gateway {
-      try cluster.world.perform(.setLink(from: cluster.gateway, to: instance, link))
-      try cluster.world.perform(.setLink(from: instance, to: cluster.gateway, link))
-    }
+    try cluster.setNetwork(LinkProfile(delayMicroseconds: 50_000...50_000))
     _ = try cluster.begin("u1")
     try cluster.advance(milliseconds: 100)
     expectEqual(Set(cluster.served.map(\.part)).count, 3, "parts requested before the first answer arrives")
@@ -38,6 +34,23 @@ import Testing
     for (mood, when) in Self.errors {
       for side in 0...1 {
         let cluster = try GatewayCluster()
+        try cluster.setMood(of: PagePart.allCases.map { $0.instances[side] }, mood)
+        for _ in 0..<3 {
+          expectEqual(try cluster.requirePage("u1", when).freshParts.count, 3, "fresh sections \(when)")
+        }
+      }
+    }
+  }
+
+  @Test func aSlowCallIsHedged() throws {
+    let outages: [Outage] = [
+      (InstanceMood(.isSilent), "after no response"),
+      (InstanceMood(takesMilliseconds: 90...200), "after a slow answer"),
+    ]
+    for (mood, when) in outages {
+      for side in 0...1 {
+        let cluster = try GatewayCluster()
+        try cluster.setNetwork(LinkProfile(duplicationPartsPerMillion: 500_000))
         try cluster.setMood(of: PagePart.allCases.map { $0.instances[side] }, mood)
         for _ in 0..<3 {
           expectEqual(try cluster.requirePage("u1", when).freshParts.count, 3, "fresh sections \(when)")
@@ -67,6 +80,13 @@ import Testing
 }
 
 extension GatewayCluster {
+  fileprivate func setNetwork(_ link: LinkProfile) throws {
+    for instance in 1..<gateway {
+      try world.perform(.setLink(from: gateway, to: instance, link))
+      try world.perform(.setLink(from: instance, to: gateway, link))
+    }
+  }
+
   /// Requests a page, and lets its time limit pass.
   fileprivate func requirePage(_ user: String, _ when: String) throws -> Page {
     let page = try ask(user)?.page
