@@ -50,14 +50,15 @@ public struct Handout: Sendable {
     let checks = try StageStep.Check.read(of: stage, in: suite, folder: folder)
     guard !checks.isEmpty else { return [] }
     let sections = try part(stage).components(separatedBy: "\n##")
-    return try zip(1..., checks).map { number, check in
+    return try zip(1..., checks).map { number, row in
       let mark = "# \(number). "
       guard let section = sections.first(where: { $0.hasPrefix(mark) })?.dropFirst(mark.count) else {
         throw LabError(translatable: "the handout of \(stage.id) has no step \(number)")
       }
       let title = section.prefix { $0 != "\n" }
       let text = section.dropFirst(title.count).trimmingCharacters(in: .whitespacesAndNewlines)
-      return StageStep(number: number, title: String(title), text: text, check: check)
+      return StageStep(
+        number: number, title: String(title), text: text, check: row.check, rewrittenStages: row.rewrites)
     }
   }
 

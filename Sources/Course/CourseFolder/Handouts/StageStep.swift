@@ -32,6 +32,8 @@ package struct StageStep: Sendable {
   package let text: String
   /// It fails before the step, and passes after it.
   package let check: Check
+  /// The ids of the earlier stages whose code is being rewritten, and that may therefore fail until this step is done.
+  package var rewrittenStages: Set<String> = []
 
   /// The title without Markdown.
   package var plainTitle: String { title.replacing("`", with: "") }
@@ -63,15 +65,23 @@ extension StageStep.Check {
     return scenarios.contains { $0.id == scenario }
   }
 
-  /// Reads a stage's checks, in order.
-  static func read(of stage: Stage, in suite: Suite, folder: URL) throws -> [Self] {
+  /// In a row's names, it precedes the id of a stage whose code the step rewrites.
+  private static let rewritePrefix: String = "rewrites:"
+
+  /// Reads a stage's checks in order, each with the stages that its step rewrites.
+  static func read(of stage: Stage, in suite: Suite, folder: URL) throws -> [(
+    check: Self, rewrites: Set<String>
+  )] {
     try StageStep.rows(in: folder).filter { $0.cells[0] == stage.id }.map { row in
-      let names = row.cells[2].split(separator: " ").map(String.init)
+      let words = row.cells[2].split(separator: " ").map(String.init)
+      let names = words.filter { !$0.hasPrefix(rewritePrefix) }
+      let rewrites = Set(
+        words.filter { $0.hasPrefix(rewritePrefix) }.map { String($0.dropFirst(rewritePrefix.count)) })
       let prefix = suite.language.id + ":"
       switch (row.cells[1], names.first { $0.hasPrefix(prefix) }) {
-      case ("test", let name?): return .visibleTest(String(name.dropFirst(prefix.count)))
-      case ("scripted", _): return .scripted(try suite.selection(names).flatMap(\.scenarios))
-      case ("all", _): return .all(try suite.selection(names).flatMap(\.scenarios))
+      case ("test", let name?): return (.visibleTest(String(name.dropFirst(prefix.count))), rewrites)
+      case ("scripted", _): return (.scripted(try suite.selection(names).flatMap(\.scenarios)), rewrites)
+      case ("all", _): return (.all(try suite.selection(names).flatMap(\.scenarios)), rewrites)
       default: throw LabError(translatable: "\(row.location): this is not a check for \(suite.language.name)")
       }
     }

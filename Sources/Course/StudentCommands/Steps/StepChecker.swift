@@ -91,13 +91,28 @@ package struct StepChecker {
     }
   }
 
+  /// The first of these earlier stages that fails, although the open step does not rewrite it.
+  ///
+  /// It tries only the first scenario of each, because this precedes every verdict.
+  package func regression(among stages: [Stage], during step: StageStep) throws -> (
+    stage: Stage, result: ScenarioResult
+  )? {
+    for earlier in stages where !step.rewrittenStages.contains(earlier.id) {
+      let first = earlier.scenarios.prefix(1).filter { !passedScenarios.contains($0.id) }
+      if let result = try sample(first) { return (earlier, result) }
+    }
+    return nil
+  }
+
   /// Whether a step's whole check has passed on these sources.
   func hasPassed(_ step: StageStep) -> Bool {
     passedSteps.contains(step.number) || !step.check.scenarios.isEmpty && open(in: step).isEmpty
   }
 
   /// The first failure in the first seeds of some scenarios. That a situation never arises takes all seeds to decide.
-  func sample(_ scenarios: [Scenario], earlierFailures: [String: UInt64] = [:]) throws -> ScenarioResult? {
+  private func sample(_ scenarios: [Scenario], earlierFailures: [String: UInt64] = [:]) throws
+    -> ScenarioResult?
+  {
     let isFailure = { (result: ScenarioResult) in ![.passed, .notExercised].contains(result.outcome) }
     var session = try makeSession(earlierFailures: earlierFailures, reportsPasses: false)
     session.isQuick = true

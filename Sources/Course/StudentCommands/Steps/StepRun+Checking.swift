@@ -84,7 +84,7 @@ extension StepRun {
       Findings(
         first: first,
         sampledSteps: steps.prefix(first.step.number - 1).filter { !checker.hasPassed($0) }.map(\.number),
-        regression: try regression(with: checker),
+        regression: try checker.regression(among: finishedPrerequisites(), during: first.step),
         hasCrashed: checker.failedScenario?.outcome.isEndOfProgram == true)
     }
     Interrupt.stopHereIfPending()
@@ -102,17 +102,11 @@ extension StepRun {
     return findings
   }
 
-  /// Tries only the first scenario of each finished prerequisite, because this precedes every verdict.
-  ///
-  /// The failure is not recorded: after a slip of the finger, the whole stage would have to run again.
-  private func regression(with checker: StepChecker) throws -> (stage: Stage, result: ScenarioResult)? {
+  /// A failure in one of them is not recorded: after a slip of the finger, the whole stage would have to run again.
+  private func finishedPrerequisites() throws -> [Stage] {
     let needed = Set(test.suite.withPrerequisites(stage).dropLast().map(\.id))
-    guard !needed.isEmpty else { return nil }
+    guard !needed.isEmpty else { return [] }
     let done = try test.currentAgenda().doneStages
-    for earlier in test.suite.stages where needed.contains(earlier.id) && done.contains(earlier.id) {
-      let first = earlier.scenarios.prefix(1).filter { !checker.passedScenarios.contains($0.id) }
-      if let result = try checker.sample(first) { return (earlier, result) }
-    }
-    return nil
+    return test.suite.stages.filter { needed.contains($0.id) && done.contains($0.id) }
   }
 }

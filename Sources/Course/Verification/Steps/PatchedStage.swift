@@ -9,6 +9,8 @@ import Submissions
 package struct PatchedStage {
   let suite: Suite
   let id: String
+  /// The stages that it builds on.
+  let prerequisites: [Stage]
   /// Its steps, in order.
   package let steps: [StageStep]
   /// The sources by the number of steps that are done. All earlier stages are solved in them.
@@ -21,6 +23,7 @@ package struct PatchedStage {
     self.suite = suite
     self.repository = repository
     id = stage.id
+    prerequisites = suite.withPrerequisites(stage).dropLast()
     steps = try Handout(suite, .english).steps(stage)
     let all = StepPatches(of: suite, in: repository)
     patches = all.patches(of: id)

@@ -44,6 +44,10 @@ struct StepTrial {
       var checker = try checker(of: stage.versions[doneCount])
       checker.reachedStep = isQuick ? next : max(1, doneCount)
       found = try checker.firstFailure(among: stage.steps.filter { !isQuick || $0.number >= doneCount })
+      // `lab next` would show that failure instead of the step.
+      if let found, let broken = try checker.regression(among: stage.prerequisites, during: found.step) {
+        return "\(broken.stage.id) fails after step \(doneCount): \(Self.reason(.scenario(broken.result)))"
+      }
     } catch let failure as BuildFailure {
       return "the code after step \(doneCount) does not build:\n" + Self.text(of: failure)
     }

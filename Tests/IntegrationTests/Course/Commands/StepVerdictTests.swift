@@ -4,6 +4,7 @@ import Curriculum
 import Foundation
 import LabKit
 import Runner
+import SharedRecords
 import StudentCommands
 import TestSupport
 import Testing
@@ -148,6 +149,17 @@ struct StepVerdictTests {
     try student.shell("sed -i 's/context.send(EchoResponse.*/print(request)/' week0/src/cafe/server.py")
     let screen = try student.lab("next")
     #expect(screen.contains("0A Echo no longer passes") && !screen.contains("step 1"), "\(screen)")
+  }
+
+  @Test func `A step that rewrites an earlier stage is shown while that stage fails`() throws {
+    try start("week2")
+    try student.shell("touch week2/src/store/\(CatchUpMarker.name(for: ["2A", "2B", "2C"])).py")
+    try write("2D", steps: 1)
+    #expect(
+      try student.lab("test 2C.calm --seed 1 --seeds 3 --shrink-for 0s", status: 1).contains("2C.calm failed")
+    )
+    let screen = try student.lab("next 2D")
+    #expect(screen.contains("2D, step 2 of") && !screen.contains("no longer passes"), "\(screen)")
   }
 
   @Test func `Watch mode goes on to the next stage`() throws {

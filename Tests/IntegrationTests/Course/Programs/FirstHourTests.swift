@@ -130,13 +130,13 @@ struct VisibleTestsTests {
     Week(
       name: "byzantine", tests: 4, filter: "allDeliverOrNoneDoes",
       missing: "receive(_:from:_:), Agreement/ReliableBroadcast.swift:"),
-    Week(name: "week1", tests: 13, filter: "Stage1A", missing: "start(from:_:), Raft/Raft.swift:"),
-    Week(name: "week2", tests: 23, filter: "lamport", missing: "tick(), Store/LamportClock.swift:"),
+    Week(name: "week1", tests: 23, filter: "Stage1A", missing: "start(from:_:), Raft/Raft.swift:"),
+    Week(name: "week2", tests: 35, filter: "lamport", missing: "tick(), Store/LamportClock.swift:"),
     Week(
-      name: "week3", tests: 63, filter: "OrderFirstSteps",
+      name: "week3", tests: 82, filter: "OrderFirstSteps",
       missing: "start(from:_:), Events/OrderService.swift:"),
     Week(
-      name: "week4", tests: 41, filter: "BreakerFirstSteps", missing: "use(_:replyTo:_:), Chaos/Caller.swift:"
+      name: "week4", tests: 58, filter: "BreakerFirstSteps", missing: "use(_:replyTo:_:), Chaos/Caller.swift:"
     ),
   ]
 
