@@ -41,8 +41,8 @@ struct StepScreen {
     let numbers = steps.map(String.init).joined(separator: ", ")
     let text: Text =
       steps.count == 1
-      ? "Step \(numbers) passed on earlier code. Only its first seeds ran again."
-      : "Steps \(numbers) passed on earlier code. Only their first seeds ran again."
+      ? "Step \(numbers) passed before, and still passes its first seeds."
+      : "Steps \(numbers) passed before, and still pass their first seeds."
     Screen.say(Screen.paint(text, .grey))
   }
 
