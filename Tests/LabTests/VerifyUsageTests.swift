@@ -11,7 +11,7 @@ struct VerifyUsageTests {
       ("--digests --program nothing", "nothing is not an executable file"),
       ("--design etdc", "It has: reference, etcd"), ("--mistakes", "needs --mutants"),
       ("--pictures --design etcd", "only the reference solution"),
-      ("--shard 1/2", "add --mutants, --variants or --shortcuts"),
+      ("--shard 1/2", "add --mutants, --variants, --shortcuts or --steps"),
       ("--shortcuts --scenarios 1C", "needs --mutants"),
       ("--smaller-runs --signatures --scenarios 1C", "needs --mutants"),
       ("--soak --scenarios 1C.chrun", "Did you mean 1C.churn?"),
