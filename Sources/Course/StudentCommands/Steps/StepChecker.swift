@@ -168,7 +168,8 @@ package struct StepChecker {
 
   private func makeSession(earlierFailures: [String: UInt64], reportsPasses: Bool) throws -> SuiteSession {
     try willCheck()
-    var session = SuiteSession(suite: suite, runner: runner) { event in
+    // Otherwise a bonus that is not begun would have no results, and so no failure.
+    var session = SuiteSession(suite: suite, runner: runner, runsAll: true) { event in
       Interrupt.stopHereIfPending()
       try willCheck()
       if case .scenarioBegan(let scenario, let seeds) = event { try observe(.began(scenario, seeds: seeds)) }

@@ -56,7 +56,7 @@ struct NextCommandTests {
 
   @Test func `A stage without checks leads to its pages, and a typo is refused`() throws {
     let course = try PythonCourse("week1", isSolved: false)
-    #expect(try course.lab("next", "1D").output.contains("lab read 1D"))
+    #expect(try course.lab("next", "1F").output.contains("lab read 1F"))
     for page in ["1a-reference", "1A.elect"] {
       #expect(try course.lab("read", page).output.hasPrefix("1A Reference"))
     }

@@ -115,9 +115,9 @@ struct StepVerdictTests {
     let inWeek = Term(in: student.folder.appendingPathComponent("week1"))
     #expect(try inWeek.lab("next GA").contains("Check: lab next GA "))
     #expect(try inWeek.lab("test gossip", status: 1).contains("lab next GA"))
-    try student.lab("test 1D", status: 1)
+    try student.lab("test 1F", status: 1)
     let whole = try student.lab("next")
-    #expect(whole.contains(/(?s)1D Log compaction.*lab read 1D.*✘ 1D\./), "\(whole)")
+    #expect(whole.contains(/(?s)1F Raft extensions.*lab read 1F.*✘ 1F\./), "\(whole)")
   }
 
   @Test func `A pass is provisional at once, is not run twice, and is doubted after an edit`() throws {
