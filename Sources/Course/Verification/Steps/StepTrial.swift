@@ -24,15 +24,18 @@ struct StepTrial {
   /// The problems with the patches and the mutants.
   func problems() throws -> [String] {
     let doneCounts = Set(chosen.flatMap { [$0.number - 1, $0.number] }).sorted()
-    return try doneCounts.compactMap(problem(afterSteps:)) + chosen.flatMap(mutantProblems)
+    let unknownStages = chosen.flatMap { step in
+      step.rewrittenStages.subtracting(stage.prerequisites.map(\.id)).sorted().map {
+        "step \(step.number) has rewrites:\($0) in steps.tsv, but \(stage.id) builds on no such stage"
+      }
+    }
+    return try unknownStages + doneCounts.compactMap(problem(afterSteps:)) + chosen.flatMap(mutantProblems)
   }
 
-  /// The visible tests that a design does not pass. Its scenarios are left to `--variants`.
+  /// The checks that a design does not pass.
   func problems(in design: Design) throws -> [String] {
-    let tests = chosen.filter(\.check.scenarios.isEmpty)
-    guard !tests.isEmpty else { return [] }
     var checker = try checker(in: CourseProgram(design: design).course(of: stage.suite), .debug)
-    return try tests.compactMap { step in
+    return try chosen.compactMap { step in
       try checker.check(step).map { "step \(step.number) fails with \(design.name): \(Self.reason($0))" }
     }
   }

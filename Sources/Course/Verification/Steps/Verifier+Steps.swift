@@ -39,7 +39,12 @@ extension Verifier {
       throw UsageError("no stage in this selection of \(suite.week) has checked steps")
     }
     let all = stages.flatMap { stage in
-      stage.steps.map { (stage: stage.id, number: $0.number, name: stage.patchName(of: $0)) }
+      // A design's scenarios are left to `--variants`.
+      stage.steps.filter { design == nil || $0.check.scenarios.isEmpty }
+        .map { (stage: stage.id, number: $0.number, name: stage.patchName(of: $0)) }
+    }
+    guard !all.isEmpty else {
+      throw UsageError("--design runs the steps' visible tests, and this selection of \(suite.week) has none")
     }
     let chosen = try select(all, named: \.name, kind: "step", suite)
     return stages.map { stage in (stage, Set(chosen.filter { $0.stage == stage.id }.map(\.number))) }

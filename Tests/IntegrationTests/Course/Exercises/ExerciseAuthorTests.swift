@@ -28,7 +28,10 @@ struct ExerciseAuthorTests {
     let exercise = try NewExercise()
     let verify = "lab verify ids --steps --quick --seed 1"
     #expect(try exercise.run(verify).contains("✔ IA in Python, steps: 2"))
+    #expect(try exercise.run(verify + " --design reference", status: 64).contains("of ids has none"))
     let rows = try exercise.read("steps.tsv")
+    try exercise.write(rows.replacing("partitions", with: "partitions rewrites:ZZ"), to: "steps.tsv")
+    #expect(try exercise.run(verify, status: 1).contains("step 1 has rewrites:ZZ"))
     try exercise.write("IA\tall\tIA.partitions\nIA\tall\tIA.partitions\n", to: "steps.tsv")
     let weak = try exercise.run(verify, status: 1)
     #expect(weak.contains("step 2 passes before its patch") && weak.contains("passes with 02-not-restored"))
