@@ -115,7 +115,8 @@ struct TranslationTests {
 
   /// The templates of labkit's errors in Python.
   private func pythonMessages() throws -> [String] {
-    try SourceFile.text(of: "Labs/Python/labkit/_errors.py").matches(of: /NodeError\(\s*"([^"]+)"/)
+    try SourceFile.text(of: "Labs/Python/labkit/_errors.py").replacing(/"\n *"/, with: "")
+      .matches(of: /NodeError\(\s*"([^"]+)"/)
       .map { String($0.output.1) }
   }
 

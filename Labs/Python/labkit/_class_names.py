@@ -71,7 +71,7 @@ def _checksum(name: bytes) -> bytes:
 def checksum_of(kind: type) -> bytes:
     """What the compact encoding writes instead of the name."""
     if not _is_allowed(kind):
-        raise _errors.unknown_class(kind.__qualname__)
+        raise _errors.library_class(kind)
     name = name_of(kind)
     _names[_checksum(name)] = name
     return _checksum(name)

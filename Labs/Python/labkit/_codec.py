@@ -19,12 +19,17 @@ def _refuse_circular(value: object) -> NoReturn:
     raise _errors.circular(type(value))
 
 
+def _refuse_deep(value: object) -> NoReturn:
+    raise _errors.too_deep(type(value))
+
+
 def _refuse_data(data: bytes) -> NoReturn:
     raise _errors.undecodable(len(data))
 
 
 _native.hooks.update(
     refuse_circular=_refuse_circular,
+    refuse_deep=_refuse_deep,
     refuse_data=_refuse_data,
     layout=_layouts.layout_of,
     name=_class_names.name_of,
@@ -48,7 +53,10 @@ encode_compactly = _native.encode_compactly
 
 
 def decode(data: bytes) -> Any:
-    """Returns a new copy of the value that `encode` was given."""
+    """Returns a new copy of the value that `encode` was given.
+
+    A part that occurred twice in that value comes back as two equal parts.
+    """
     return _native.decode(data)
 
 

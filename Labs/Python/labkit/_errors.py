@@ -86,7 +86,37 @@ def empty_range(low: int, high: int) -> NodeError:
 
 def unencodable(kind: type) -> NodeError:
     return NodeError(
-        "cannot send or persist a {0}. Use numbers, str, bytes, containers, enums and dataclasses",
+        "cannot send or persist a {0}. Use int, float, str, bytes, list, tuple, set, dict, deque, "
+        "enums and your own classes",
+        kind.__name__,
+    )
+
+
+def unencodable_base(kind: type, base: type) -> NodeError:
+    return NodeError(
+        "cannot send or persist a {0}, because it inherits from {1}", kind.__name__, base.__name__
+    )
+
+
+def unencodable_factory(kind: type) -> NodeError:
+    return NodeError(
+        "cannot send or persist this {0}, because its default_factory is not a class. "
+        "Use a class, as in defaultdict(int), or copy it with dict(...)",
+        kind.__name__,
+    )
+
+
+def library_class(kind: type) -> NodeError:
+    return NodeError(
+        "this stage's node cannot send or persist a {0}, or any class of the module {1}",
+        kind.__name__,
+        kind.__module__,
+    )
+
+
+def too_deep(kind: type) -> NodeError:
+    return NodeError(
+        "cannot send or persist this {0}, because it is nested over 1,000 levels deep. Use a list",
         kind.__name__,
     )
 

@@ -10,7 +10,8 @@ _HEAP_TYPE_FLAG = 1 << 9
 
 
 @cache
-def _slots(kind: type) -> tuple[str, ...]:
+def slot_names(kind: type) -> tuple[str, ...]:
+    """The attributes that it and its bases declare in `__slots__`."""
     return tuple(
         name
         for base in reversed(kind.__mro__)
@@ -30,23 +31,33 @@ def field_names(kind: type) -> tuple[str, ...]:
 
 def has_only_fields(kind: type) -> bool:
     """Whether it is a dataclass without slots other than its fields."""
-    return dataclasses.is_dataclass(kind) and set(_slots(kind)) <= set(field_names(kind))
+    return dataclasses.is_dataclass(kind) and set(slot_names(kind)) <= set(field_names(kind))
 
 
 def attributes(value: object) -> dict[str, Any]:
     """An instance's own attributes, with a dataclass's fields first."""
     kind: type = type(value)
-    names = field_names(kind) + _slots(kind)
+    names = field_names(kind) + slot_names(kind)
     declared = {name: getattr(value, name) for name in names if hasattr(value, name)}
     return {**declared, **getattr(value, "__dict__", {})}
 
 
+def _is_native(kind: type) -> bool:
+    if kind.__flags__ & (_HEAP_TYPE_FLAG | _IMMUTABLE_TYPE_FLAG) != _HEAP_TYPE_FLAG:
+        return True
+    # The flags of some classes, such as the base of `random.Random`, are those of a Python class.
+    return getattr(vars(kind).get("__new__"), "__self__", None) is kind
+
+
+@cache
+def native_base(kind: type) -> type:
+    """Its nearest base that is written in C, which may be the class itself."""
+    return next(filter(_is_native, kind.__mro__))
+
+
 def is_plain_class(kind: type) -> bool:
     """Whether it and its bases are written in Python, so that attributes are all of its state."""
-    flags = _HEAP_TYPE_FLAG | _IMMUTABLE_TYPE_FLAG
-    return kind is not object and all(
-        base.__flags__ & flags == _HEAP_TYPE_FLAG for base in kind.__mro__[:-1]
-    )
+    return kind is not object and native_base(kind) is object
 
 
 def is_frozen(kind: type) -> bool:

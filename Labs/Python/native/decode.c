@@ -170,29 +170,33 @@ static PyObject *read_sequence(Decoder *decoder) {
   return list && expect(decoder, PART_CONSTANT, &head) ? move(&list) : NULL;
 }
 
-/// Reads keys and values into a new object, whose reference it takes over.
-static PyObject *read_entries(Decoder *decoder, PyObject *empty,
-                              int (*set)(PyObject *, PyObject *, PyObject *)) {
-  OWNED PyObject *target = empty;
+static PyObject *read_entries(Decoder *decoder) {
+  OWNED PyObject *target = PyDict_New();
   OWNED PyObject *keys = target ? read_list(decoder, read_value) : NULL;
   Head values;
   if (!keys || !expect(decoder, PART_LIST, &values)) return NULL;
   if (values.number != PyList_Size(keys)) return malformed();
   for (int64_t index = 0; index < values.number; index++) {
     OWNED PyObject *value = read_value(decoder);
-    if (!value || set(target, PyList_GetItem(keys, index), value) < 0) return NULL;
+    if (!value || PyDict_SetItem(target, PyList_GetItem(keys, index), value) < 0) return NULL;
   }
   return move(&target);
 }
 
-static PyObject *instantiate(Layout *layout) {
-  if (!layout) return NULL;
-  bool is_plain = layout->style == STYLE_DATACLASS || layout->style == STYLE_OBJECT;
-  return is_plain ? new_instance(layout->type) : malformed();
+/// Whether a class was found, and its instances consist of their attributes.
+static bool expect_plain(Layout *layout) {
+  if (!layout) return false;
+  return layout->style == STYLE_DATACLASS || layout->style == STYLE_OBJECT || malformed();
+}
+
+static PyObject *read_object(Decoder *decoder) {
+  Layout *layout = read_class(decoder);
+  OWNED PyObject *attributes = expect_plain(layout) ? read_entries(decoder) : NULL;
+  return attributes ? CALL(layout->build, attributes) : NULL;
 }
 
 static PyObject *read_dataclass(Decoder *decoder, Layout *layout, int64_t count) {
-  OWNED PyObject *value = instantiate(layout);
+  OWNED PyObject *value = expect_plain(layout) ? new_instance(layout->type) : NULL;
   if (!value) return NULL;
   if (count != layout->field_count) return malformed();
   for (int64_t index = 0; index < count; index++) {
@@ -203,9 +207,10 @@ static PyObject *read_dataclass(Decoder *decoder, Layout *layout, int64_t count)
 
 static PyObject *read_call(Decoder *decoder, int64_t count) {
   Layout *layout = read_class(decoder);
+  if (layout && layout->style != STYLE_CALL) return malformed();
   OWNED PyObject *list = layout ? read_elements(decoder, count, read_value) : NULL;
   OWNED PyObject *arguments = list ? PySequence_Tuple(list) : NULL;
-  return arguments ? PyObject_CallObject(layout->type, arguments) : NULL;
+  return arguments ? PyObject_CallObject(layout->build, arguments) : NULL;
 }
 
 static PyObject *read_tuple(Decoder *decoder, int64_t count) {
@@ -218,13 +223,12 @@ static PyObject *read_tuple(Decoder *decoder, int64_t count) {
     OWNED PyObject *list = read_sequence(decoder);
     return list ? PySequence_Tuple(list) : NULL;
   }
-  case TAG_DICT: return read_entries(decoder, PyDict_New(), PyDict_SetItem);
+  case TAG_DICT: return read_entries(decoder);
   case TAG_CLASS: {
     Layout *layout = read_class(decoder);
     return layout ? Py_NewRef(layout->type) : NULL;
   }
-  case TAG_OBJECT:
-    return read_entries(decoder, instantiate(read_class(decoder)), PyObject_GenericSetAttr);
+  case TAG_OBJECT: return read_object(decoder);
   case TAG_CALL: return read_call(decoder, count - 2);
   default: return malformed();
   }

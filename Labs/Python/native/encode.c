@@ -3,9 +3,18 @@
 
 typedef struct {
   Encoding encoding;
-  int depth;
   Buffer buffer;
 } Encoder;
+
+/// A value that is being written, and the ones that contain it.
+typedef struct Ancestor {
+  PyObject *value;
+  int depth;
+  const struct Ancestor *parent;
+} Ancestor;
+
+/// It is not part of an encoder, because sorting a set starts another one for each element.
+static _Thread_local const Ancestor *innermost;
 
 /// The elements of a list or a tuple. `at` returns a borrowed reference.
 typedef struct {
@@ -207,8 +216,8 @@ static bool write_object(Encoder *encoder, PyObject *value, Layout *layout) {
 }
 
 static bool write_dataclass(Encoder *encoder, PyObject *value, Layout *layout) {
-  ssize_t count = layout->has_dict ? attribute_count(value) : layout->field_count;
-  if (count != layout->field_count) return count >= 0 && write_object(encoder, value, layout);
+  if (!has_exactly_its_fields(value, layout)) return write_object(encoder, value, layout);
+  ssize_t count = layout->field_count;
   write_head(encoder, PART_TUPLE, 1 + count);
   if (!write_name(encoder, layout)) return false;
   for (ssize_t index = 0; index < count; index++) {
@@ -252,23 +261,25 @@ static bool write_composite(Encoder *encoder, PyObject *value) {
 
 static bool write_value(Encoder *encoder, PyObject *value) {
   if (is_atom(value)) return write_atom(encoder, value);
-  if (encoder->depth == MAX_DEPTH) return fail(PyExc_RecursionError, "the value is too deep");
-  encoder->depth++;
+  if (encoder->buffer.is_exhausted) return false;
+  Ancestor current = {value, innermost ? innermost->depth + 1 : 1, innermost};
+  // Both hooks raise an exception.
+  for (const Ancestor *other = current.parent; other; other = other->parent) {
+    if (other->value == value) return call_hook("refuse_circular", value);
+  }
+  if (current.depth > MAX_DEPTH) return call_hook("refuse_deep", value);
+  innermost = &current;
   bool has_succeeded = write_composite(encoder, value);
-  encoder->depth--;
+  innermost = current.parent;
   return has_succeeded;
 }
 
 static PyObject *encode_as(Encoding encoding, PyObject *value) {
   Encoder encoder;
   encoder.encoding = encoding;
-  encoder.depth = 0;
   buffer_begin(&encoder.buffer);
   if (encoding == COMPACT) append_byte(&encoder.buffer, 0);
-  PyObject *bytes = buffer_finish(&encoder.buffer, write_value(&encoder, value));
-  if (bytes || !PyErr_ExceptionMatches(PyExc_RecursionError)) return bytes;
-  PyErr_Clear();
-  return call_hook("refuse_circular", value);
+  return buffer_finish(&encoder.buffer, write_value(&encoder, value));
 }
 
 static PyObject *encode(PyObject *module, PyObject *value) { return encode_as(STANDARD, value); }

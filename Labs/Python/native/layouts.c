@@ -13,9 +13,9 @@ static Layout *make_layout(PyObject *type) {
   Layout head = {.type = type};
   PyObject *fields;
   int has_plain_slots;
-  if (!description ||
-      !PyArg_ParseTuple(description, "iOiO!pp", &head.style, &head.read_parts, &head.mutability,
-                        &PyTuple_Type, &fields, &head.has_dict, &has_plain_slots)) {
+  if (!description || !PyArg_ParseTuple(description, "iOOiO!pp", &head.style, &head.read_parts,
+                                        &head.build, &head.mutability, &PyTuple_Type, &fields,
+                                        &head.has_dict, &has_plain_slots)) {
     return NULL;
   }
   head.field_count = PyTuple_Size(fields);
@@ -50,9 +50,31 @@ Layout *layout_of(PyObject *type) {
   return *slot;
 }
 
-ssize_t attribute_count(PyObject *value) {
+/// The size of an instance's `__dict__`, or -1 if that has a name that is not a field's.
+static ssize_t count_fields_in_dict(PyObject *value, const Layout *layout) {
   OWNED PyObject *attributes = PyObject_GenericGetDict(value, NULL);
-  return attributes ? PyDict_Size(attributes) : -1;
+  if (!attributes) {
+    PyErr_Clear();
+    return -1;
+  }
+  ssize_t count = 0;
+  for (ssize_t index = 0; index < layout->field_count; index++) {
+    if (PyDict_GetItem(attributes, layout->fields[index].name)) count++;
+  }
+  return count == PyDict_Size(attributes) ? count : -1;
+}
+
+bool has_exactly_its_fields(PyObject *value, const Layout *layout) {
+  if (layout->has_dict) return count_fields_in_dict(value, layout) == layout->field_count;
+  for (ssize_t index = 0; index < layout->field_count; index++) {
+    if (slot_content(value, layout->fields[index])) continue;
+    OWNED PyObject *field = get_field(value, layout, index);
+    if (!field) {
+      PyErr_Clear();
+      return false;
+    }
+  }
+  return true;
 }
 
 /// `value` is NULL if it could not be read.
@@ -63,8 +85,7 @@ static bool is_immutable_at(PyObject *value, int depth) {
   if (!layout || layout->mutability == MUTABLE) return false;
   if (layout->mutability == LIKE_FIELDS) {
     // `__post_init__` may have added an attribute that is not a field.
-    ssize_t count = layout->has_dict ? attribute_count(value) : 0;
-    if (count < 0 || count > layout->field_count) return false;
+    if (layout->has_dict && count_fields_in_dict(value, layout) < 0) return false;
     for (ssize_t index = 0; index < layout->field_count; index++) {
       OWNED PyObject *field = get_field(value, layout, index);
       if (!is_immutable_at(field, depth + 1)) return false;

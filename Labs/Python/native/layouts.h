@@ -29,6 +29,8 @@ typedef struct {
   int has_dict;
   /// Returns an instance's attributes or, with `STYLE_CALL`, its arguments.
   PyObject *read_parts;
+  /// Makes an instance from those.
+  PyObject *build;
   /// Bytes, which are NULL until they are first written.
   PyObject *names[ENCODING_COUNT];
   ssize_t field_count;
@@ -36,16 +38,21 @@ typedef struct {
 } Layout;
 
 Layout *layout_of(PyObject *type);
-/// The size of an instance's `__dict__`, or -1 after an error.
-ssize_t attribute_count(PyObject *value);
+/// Whether a dataclass has all of its fields and no other attribute. It sets no exception.
+bool has_exactly_its_fields(PyObject *value, const Layout *layout);
 /// Whether neither the value nor anything in it can change. It sets no exception.
 bool is_immutable(PyObject *value);
+
+/// A borrowed reference, or NULL if the slot is empty or its offset is not known.
+static inline PyObject *slot_content(PyObject *value, Field field) {
+  return field.offset ? *(PyObject **)((char *)value + field.offset) : NULL;
+}
 
 /// `value` is an instance of the layout's class.
 static inline PyObject *get_field(PyObject *value, const Layout *layout, ssize_t index) {
   if (index >= layout->field_count) return fail(PyExc_TypeError, "a field is missing");
   Field field = layout->fields[index];
-  PyObject *content = field.offset ? *(PyObject **)((char *)value + field.offset) : NULL;
+  PyObject *content = slot_content(value, field);
   return content ? Py_NewRef(content) : PyObject_GetAttr(value, field.name);
 }
 

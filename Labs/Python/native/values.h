@@ -11,6 +11,9 @@
 //   a plain object       (TAG_OBJECT, name, [attribute, ...], [value, ...])
 //   a set, an enum, ...  (TAG_CALL, name, argument, ...)
 //
+// A subclass of a container has its base's arguments, and then a dict of its attributes if it has
+// any. A dataclass whose attributes differ from its fields is written as a plain object.
+//
 // The standard encoding is version 2 of Python's `marshal` format, whose bytes do not depend on
 // which objects are shared. If a sequence does not start with an atom, it is written as
 // (tag, None, [the element's encoding, ...]), so that decoding can look each element up.

@@ -1,13 +1,19 @@
 import random
+import tracemalloc
 from collections import Counter, OrderedDict, defaultdict, deque
 from copy import deepcopy
 from dataclasses import dataclass, field
+from decimal import Decimal
 from enum import Enum, IntEnum
+from functools import reduce
+from marshal import dumps
 from typing import Generic, NamedTuple, TypeVar
+from uuid import UUID
 
 import pytest
 
 from labkit import NodeError, Token, decode, encode, stable_hash
+from labkit._codec import encode_compactly
 
 
 @dataclass(frozen=True, slots=True)
@@ -100,12 +106,76 @@ def test_a_log_is_encoded_as_it_is_now(make):
         assert encode(log) == encode(deepcopy(log))
 
 
-def test_what_cannot_be_copied_is_named():
-    with pytest.raises(NodeError, match="a generator"):
-        encode(Mutable(n for n in ()))
-    loop = []
-    loop.append(loop)
-    with pytest.raises(NodeError, match="contains itself"):
-        encode(loop)
-    with pytest.raises(NodeError, match="0 bytes"):
-        decode(b"")
+def test_a_frozen_entry_with_a_mutable_attribute_is_encoded_as_it_is_now():
+    @dataclass(frozen=True)
+    class Tally:
+        tries: int = field(init=False, default=0)
+
+    @dataclass(frozen=True)
+    class Clock(dict):
+        pass
+
+    log = [Tally(), Clock()]
+    object.__setattr__(log[0], "votes", [])
+    encode(log)
+    log[0].votes.append("n1")
+    log[1]["n1"] = 1
+    tally, clock = decode(encode(log))
+    assert (tally.votes, dict(clock)) == (["n1"], {"n1": 1})
+
+
+def test_type_arguments_do_not_change_the_bytes():
+    assert encode_compactly(Plain[int]()) == encode_compactly(Plain())
+
+
+class RefusalError(Exception):
+    pass
+
+
+class Attributes(dict):
+    def __init__(self):
+        self.__dict__ = self
+
+
+@pytest.mark.parametrize(
+    ("value", "reason"),
+    [
+        (Mutable(n for n in ()), "a generator. Use int, float"),
+        (Decimal(1), "a Decimal. Use int, float"),
+        (random.Random(1), "a Random, because it inherits from Random"),
+        (RefusalError(), "a RefusalError, because it inherits from Exception"),
+        (defaultdict(lambda: 0), "default_factory is not a class"),
+        (defaultdict(set[str]), "default_factory is not a class"),
+        (Attributes(), "this Attributes, because it contains itself"),
+        (reduce(lambda inner, _: Frozen(inner), range(1001), None), "over 1,000 levels"),
+        (UUID(int=1), "any class of the module uuid"),
+    ],
+    ids=range(9),
+)
+def test_a_refusal_gives_the_reason(value, reason):
+    with pytest.raises(NodeError, match=reason):
+        encode_compactly(value)
+
+
+@pytest.mark.parametrize("wrap", [lambda node: node, lambda node: {node}, lambda n: deque([n])])
+def test_a_cycle_is_refused_before_it_is_written_twice(wrap):
+    node = Plain()
+    node.items = Counter(range(10_000))
+    node.parent = wrap(node)
+    tracemalloc.start()
+    with pytest.raises(NodeError, match="this Plain, because it contains itself"):
+        encode(node)
+    peak = tracemalloc.get_traced_memory()[1]
+    tracemalloc.stop()
+    assert peak < 2_000_000
+    assert decode(encode([node.items] * 2)) == [node.items] * 2
+
+
+@pytest.mark.parametrize(
+    "data",
+    [b"", dumps((5, "builtins:bytearray", 2**40), 2), dumps((5, "test_codec:Plain"), 2)],
+    ids=["empty", "huge", "constructor"],
+)
+def test_data_that_no_value_encodes_to_is_refused(data):
+    with pytest.raises(NodeError, match=f"these {len(data)} bytes"):
+        decode(data)

@@ -52,14 +52,15 @@ def test_another_process_finds_the_classes():
 
 
 def test_data_cannot_name_a_class_of_the_standard_library():
-    def call(name):
-        return b"\0\xe2\x08\x24" + crc32(name).to_bytes(4, "little")
+    def named(name, tag=b"\x06"):
+        return b"\0\xe2" + tag + b"\x24" + crc32(name).to_bytes(4, "little")
 
-    assert decode(call(b"collections:Counter")) == Counter()
+    assert decode(named(b"collections:Counter")) is Counter
+    called = named(b"_io:StringIO", tag=b"\x08")
     element = dumps((5, "io:StringIO"), 2)
     spelled_out = b"\0\xe2\x08\x8bio:StringIO"
     marshaled = b"\0\xe3\x03\0\xc1" + bytes([0xA0 + len(element)]) + element
-    for data in [call(b"_io:StringIO"), spelled_out, marshaled]:
+    for data in [named(b"_io:StringIO"), called, spelled_out, marshaled]:
         with pytest.raises(NodeError):
             decode(data)
 
