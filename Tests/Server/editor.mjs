@@ -8,7 +8,7 @@ import { join } from "node:path";
 import { CONTROL, openParticipant, sleep } from "./jupyter.mjs";
 import { openSlowLink } from "./slow-link.mjs";
 
-const ROUND_TRIP_MS = 150, TRIES = 20;
+const ROUND_TRIP_MS = 150, TRIES = 20, OUTAGE_SECONDS = 150;
 const SERVER = "course/week0/src/cafe/server.py", NODE = "course/week1/src/raft/node.py";
 const [hub, folder, id] = process.argv.slice(2);
 const link = await openSlowLink(hub, ROUND_TRIP_MS), who = await openParticipant(link.address);
@@ -19,6 +19,25 @@ const notice = text => who.middle(".Toastify__toast", text);
 const saved = text => who.until(`${text} is saved`, async () => await who.read(SERVER) === text, 60);
 // The file list opens a dialog if its folder is gone when it refreshes.
 const leaveFolder = () => who.browse("course");
+/// Waits until the terminal accepts keys after an outage.
+async function reconnected() {
+  await who.until("the notice of the outage goes", () => who.page.evaluate(`!document.body.innerText.includes("no connection")`), 30);
+  await who.until("the terminal answers", async () => {
+    await who.enter("echo back''again");
+    await sleep(1000);
+    return (await who.printed()).includes("backagain");
+  }, 30);
+}
+/// Checks completion, with a name that only the latest text defines, and error marks.
+async function completes(name) {
+  await who.write(`${name}_defined = 1\n${name}_undefined\n`);
+  await who.middle(".cm-lintRange-error", `${name}_undefined`);
+  await who.type(`${name}_detail = 2\n${name}_de`);
+  await sleep(1000);
+  await who.press("Tab", 9);
+  await who.middle(".jp-Completer-item", `${name}_detail`);
+  await who.press("Escape", 27);
+}
 async function step(what, check) {
   if (!what.match(process.env.ONLY)) return;
   await check();
@@ -34,6 +53,9 @@ try {
     await screenshot("first");
     const [, rows, columns] = (await who.run("pwd; stty size")).match(/course\/week0\n(\d+) (\d+)/);
     assert.ok(rows >= 24 && columns >= 80, `the terminal has ${rows} rows and ${columns} columns`);
+    const lines = await who.page.evaluate(
+      `document.querySelector(".jp-FileEditor").clientHeight / parseFloat(getComputedStyle(document.querySelector(".jp-FileEditor .cm-line")).lineHeight)`);
+    assert.ok(lines >= 16, `the editor shows ${lines} lines`);
     assert.doesNotMatch(await who.page.evaluate(`document.getElementById("jp-MainMenu").innerText`), /Run|Kernel|실행|커널/);
     await who.middle(".lab-added", "context.send");
   });
@@ -80,15 +102,54 @@ try {
     assert.equal(await who.run(`cat ~/${SERVER}`), "# stalled");
   });
 
-  await step("an edit and a command wait while offline, also after a save whose answer was lost", async () => {
+  await step("an edit waits while offline, also after a save whose answer was lost", async () => {
     link.cutAfter("# unanswered");
     await who.write("# unanswered");
     await notice("server.py");
     await who.write("# offline");
-    const output = who.run(`cat ~/${SERVER}`);
     await screenshot("offline");
     link.restore();
-    assert.equal(await output, "# offline");
+    await reconnected();
+    assert.equal(await who.run(`cat ~/${SERVER}`), "# offline");
+  });
+
+  // JupyterLab's own attempts end within 120 s. A silent link of 20 s outlasts both our timeouts.
+  for (const [kind, seconds] of [["cut", OUTAGE_SECONDS], ["silence", 20]]) {
+    await step(`after ${seconds} s of outage (${kind}), the terminal and completion work, and nothing typed meanwhile has run`, async () => {
+      const size = await who.run("kept=shell; stty size");
+      link[kind]();
+      const outage = sleep(seconds * 1000);
+      await who.enter("touch ~/typed-at-once");
+      await notice("no connection");
+      await who.enter("touch ~/typed-later");
+      await screenshot(kind);
+      await outage;
+      link.restore();
+      await notice("connection is back");
+      await reconnected();
+      assert.equal(await who.run("echo $kept; ls ~ | grep typed; stty size"), "shell\n" + size);
+      await completes(kind);
+      await screenshot(kind + "-over");
+    });
+  }
+
+  await step("a reload keeps the cursor", async () => {
+    await who.write("first\n\nmine\n\nlast");
+    await saved("first\n\nmine\n\nlast");
+    for (const [key, code] of [["ArrowUp", 38], ["ArrowUp", 38], ["End", 35]]) await who.press(key, code);
+    await who.run(`sed -i 's/first/new\\n😀/; s/last/end/' ~/${SERVER}`);
+    await shows("end");
+    await who.page.evaluate(`document.querySelector(".jp-FileEditor .cm-content").focus()`);
+    await who.type(" too");
+    await saved("new\n😀\n\nmine too\n\nend");
+  });
+
+  await step("text that one key replaces has an earlier version", async () => {
+    await who.write(starter + "# precious");
+    await saved(starter + "# precious");
+    await who.write("x");
+    await saved("x");
+    assert.equal(await who.run(`cat "$(ls -d ~/earlier-versions/${SERVER}/* | tail -n 1)"`), starter + "# precious");
   });
 
   await step("a file that changes under an unsaved edit keeps both versions", async () => {
@@ -102,6 +163,7 @@ try {
     await shows("# theirs");
     await notice("unsaved-edits");
     await screenshot("conflict");
+    await reconnected();
     assert.equal(await who.run(`cat ~/${SERVER} ~/unsaved-edits/*`), "# theirs\n# mine");
   });
 

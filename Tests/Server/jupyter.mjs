@@ -4,7 +4,8 @@ import { randomInt } from "node:crypto";
 import { writeFileSync } from "node:fs";
 import { openBrowser } from "../Browser/browser.mjs";
 
-const size = { width: 1366, height: 768, scheme: "light" };
+// What a display of 1366 by 768 pixels leaves inside the browser's bars and above the taskbar.
+const size = { width: 1366, height: 625, scheme: "light" };
 
 export const CONTROL = 2;
 export const sleep = milliseconds => new Promise(done => setTimeout(done, milliseconds));

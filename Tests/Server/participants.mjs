@@ -45,7 +45,7 @@ try {
     await who.firstScreen();
     // The second participant chooses Swift, if the machine has it. The log of week 3 is provided, so the starter can store records.
     const output = await who.run(`cd ~/course; lab start week3 --${index && process.env.WITH_SWIFT ? "swift" : "python"} >/dev/null; lab cluster up week3 --kafka-port 9092 --detach`, 600);
-    who.clusterPage = output.match(/Watch it: (http\S+)/)?.[1] ?? assert.fail(output);
+    who.clusterPage = output.match(/Watch it:\s+(http\S+)/)?.[1] ?? assert.fail(output);
     await who.run(`echo from-${index} | kcat -b 127.0.0.1:9092 -P -t returns`);
   });
   await step("each reaches only their own cluster", both, async (who, index) => {

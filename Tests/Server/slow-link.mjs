@@ -5,8 +5,8 @@ import { connect, createServer } from "node:net";
 /// Returns a link to the server at `address`. Use the link's own `address` instead.
 export async function openSlowLink(address, roundTripMs) {
   const url = new URL(address), port = Number(url.port), sockets = new Set();
-  const later = action => setTimeout(action, roundTripMs / 2);
-  let isDown = false, lastRequest, stalled;
+  let isDown = false, lastRequest, stalled, waiting;
+  const later = action => setTimeout(() => waiting ? waiting.push(action) : action(), roundTripMs / 2);
   const server = createServer({ noDelay: true }, browser => {
     if (isDown) return browser.destroy();
     const hub = connect({ host: "127.0.0.1", port, noDelay: true });
@@ -38,7 +38,13 @@ export async function openSlowLink(address, roundTripMs) {
     cutAfter(text) { lastRequest = text; },
     /// Holds back the next request with this text, so that other connections overtake it.
     stall(text, milliseconds) { stalled = { text, milliseconds }; },
-    restore() { isDown = false; },
+    /// Delivers nothing until `restore`, and closes nothing. TCP behaves like this while Wi-Fi drops every packet.
+    silence() { waiting = []; },
+    restore() {
+      const actions = waiting ?? [];
+      [isDown, waiting] = [false, undefined];
+      for (const action of actions) action();
+    },
     close() {
       cut();
       server.close();

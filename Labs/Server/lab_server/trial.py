@@ -13,7 +13,7 @@ from .sandbox import Sandbox, visible_folders
 
 ACCOUNT = "lab-trial"
 # The gradebook with its codes and settings, and the solutions in a checkout or an installed lab.
-SECRETS = ["*/gradebook.sqlite", "*/join-codes.csv", "*/Solutions/CatchUp", "*/lab-instructor"]
+SECRETS = ["*/gradebook.sqlite", "*/join-codes.csv", "*/Solutions/week1-raft", "*/lab-instructor"]
 # What a browser loads from a participant's server, each with a text that it must contain.
 EDITOR_PATHS = {
     "lab": "lab-workplace",

@@ -1,3 +1,5 @@
+import { editsBetween } from "./text-edits.js";
+
 // Outside the course folder, so that lab neither builds nor submits the copies.
 const COPIES = "unsaved-edits";
 const TIMEOUT_MS = 30_000;
@@ -73,9 +75,10 @@ export class OpenFile {
     if (this.context.isDisposed) return;
     if (![this.#base, this.#text, ...this.#unconfirmed].includes(text)) {
       if (this.isUnsaved) await this.#keepCopy();
-      this.context.model.fromString(text);
+      const { sharedModel } = this.context.model;
+      for (const edit of editsBetween(this.#text, text)) sharedModel.updateSource(edit.start, edit.end, edit.text);
       // One Ctrl+Z too many would save the old text over the new file.
-      this.context.model.sharedModel.clearUndoHistory();
+      sharedModel.clearUndoHistory();
     }
     this.#agreeOn(text);
     this.#hash = file.hash;

@@ -1,4 +1,7 @@
-// The handout is on the left, and the editor above the terminal on the right.
+// Arranges the handout, the editor and the terminal so that all three are visible.
+
+// A lower window has no room for an editor above a terminal of 24 rows.
+const MIN_TALL_WINDOW_PX = 800;
 const WEEK = "course/week0";
 const HANDOUTS = { en: "README.md", ko: "README.ko.md" };
 // The file of the handout's first step, in each programming language.
@@ -32,9 +35,9 @@ export async function arrangePanes(app, documents, opener, terminals, language) 
 
   const tabs = pane => ({ type: "tab-area", currentIndex: 0, widgets: widgets().filter(widget => paneOf(widget) === pane) });
   const split = (orientation, sizes, ...children) => ({ type: "split-area", orientation, sizes, children });
-  terminal.parent.restoreLayout({
-    main: split("horizontal", [39, 61], tabs("handout"), split("vertical", [44, 56], tabs("editor"), tabs("terminal"))),
-  });
+  const tall = split("horizontal", [39, 61], tabs("handout"), split("vertical", [44, 56], tabs("editor"), tabs("terminal")));
+  const low = split("horizontal", [46, 54], split("vertical", [42, 58], tabs("handout"), tabs("editor")), tabs("terminal"));
+  terminal.parent.restoreLayout({ main: innerHeight >= MIN_TALL_WINDOW_PX ? tall : low });
   // The file list gets its minimum width.
   let columns = terminal;
   while (columns && columns.id !== "jp-main-split-panel") columns = columns.parent;

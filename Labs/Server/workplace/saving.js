@@ -6,7 +6,8 @@ import { OpenFile } from "./open-file.js";
 
 const PAUSE_MS = 700, POLL_MS = 2000;
 
-export function keepSaved(app, opener, terminals, notices) {
+/// Returns a function that saves all edits now, and returns false if the server did not answer.
+export function keepSaved(app, opener, notices) {
   const files = new Map();
   const unsaved = () => [...files.values()].filter(file => file.isUnsaved);
 
@@ -41,24 +42,5 @@ export function keepSaved(app, opener, terminals, notices) {
   for (const event of ["blur", "focus"]) window.addEventListener(event, poll);
 
   // A refused save does not hold the terminal, because the participant needs it to fix the cause, such as a full disk.
-  async function saveAll() {
-    while ((await Promise.all(unsaved().map(file => file.sync()))).includes("offline")) {
-      await new Promise(done => setTimeout(done, POLL_MS));
-    }
-  }
-  terminals.widgetAdded.connect((_, { content }) => sendAfter(saveAll, content.session));
-}
-
-/// Holds each message to a terminal, in order, until a call of `prepare` that began after it has finished.
-function sendAfter(prepare, session) {
-  const send = session.send.bind(session), held = [];
-  let queue = Promise.resolve();
-  session.send = message => {
-    if (held.push(message) > 1) return;
-    queue = queue.then(async () => {
-      const messages = held.splice(0);
-      await prepare();
-      for (const each of messages) send(each);
-    }).catch(console.error);
-  };
+  return async () => !(await Promise.all(unsaved().map(file => file.sync()))).includes("offline");
 }

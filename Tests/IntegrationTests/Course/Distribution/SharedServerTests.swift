@@ -43,6 +43,19 @@ struct SharedServerTests {
     #expect(help.status == 0 && help.output.contains("--remove"), "\(help.errors)")
   }
 
+  @Test func `The search for readable solutions would find this repository's`() throws {
+    let search = """
+      from fnmatch import fnmatch
+      from glob import glob
+      from lab_server.trial import SECRETS
+      print(any(fnmatch(path, secret) for path in glob('../../Solutions/*') for secret in SECRETS))
+      """
+    let result = try LabProcess.shell(
+      "cd Labs/Server && python3 -B -c \"$SEARCH\"", in: LabProcess.repository,
+      environment: ["SEARCH": search])
+    #expect(result.output == "True\n", "\(result.errors)")
+  }
+
   @Test func `A failure's page and a handout's diagrams are printed as addresses`() throws {
     let course = try PythonCourse("week0")
     try course.insert("return", before: "context.send(EchoResponse", in: "src/cafe/server.py")
