@@ -13,14 +13,15 @@ struct Workbook {
     line: nil, reason: "it is a zip file, but not an xlsx workbook. Save it as .xlsx or CSV")
 
   init(_ file: Data) throws(Table.Problem) {
-    let parts: [String: Data]
-    do { parts = try SubmissionReader().read(archive: file).files } catch {
+    let parts: WorkbookParts
+    do { parts = try WorkbookParts(SubmissionReader().read(archive: file).files) } catch {
       let reason = "\(error)".components(separatedBy: ". ")[0]
       throw Table.Problem(line: nil, reason: "the workbook \(reason). Save the roster's sheet as CSV")
     }
+    let main = try parts.mainName()
     var sheets: [[String: String]] = []
     var epoch = WorkbookEpoch.from1900
-    try XMLWalk.read(parts["xl/workbook.xml"] ?? Data()) { name, attributes, _ in
+    try XMLWalk.read(parts[main] ?? Data()) { name, attributes, _ in
       if name == "sheet", attributes["state"] ?? "visible" == "visible" { sheets.append(attributes) }
       if name == "workbookPr", ["1", "true"].contains(attributes["date1904"]) { epoch = .from1904 }
     }
@@ -28,17 +29,15 @@ struct Workbook {
     guard let sheet = sheets.first else { throw Self.notWorkbook }
     sheetName = sheet["name"] ?? ""
     sheetCount = sheets.count
-    let relationship = sheet.first { $0.key.hasSuffix(":id") }?.value
-    var target = ""
-    try XMLWalk.read(parts["xl/_rels/workbook.xml.rels"] ?? Data()) { _, attributes, _ in
-      if let id = attributes["Id"], id == relationship { target = attributes["Target"] ?? "" }
-    }
-    guard let cells = parts[target.hasPrefix("/") ? String(target.dropFirst()) : "xl/" + target] else {
+    let links = try parts.relationships(of: main)
+    let sheetID = sheet.first { $0.key.hasSuffix(":id") }?.value
+    guard let cells = links.first(where: { $0.id == sheetID }).flatMap({ parts[$0.target] }) else {
       throw Self.notWorkbook
     }
+    func part(_ kind: String) -> Data? { parts[links.first { $0.kind == kind }?.target ?? "xl/\(kind).xml"] }
     try readRows(
-      cells, strings: Self.sharedStrings(parts["xl/sharedStrings.xml"]),
-      formats: NumberFormat.all(inStyles: parts["xl/styles.xml"] ?? Data()))
+      cells, strings: Self.sharedStrings(part("sharedStrings")),
+      formats: NumberFormat.all(inStyles: part("styles") ?? Data()))
   }
 
   private static func sharedStrings(_ part: Data?) throws(Table.Problem) -> [String] {
@@ -71,6 +70,8 @@ struct Workbook {
         let format = attributes["s"].flatMap { Int($0) }.flatMap {
           formats.indices.contains($0) ? formats[$0] : nil
         }
+        let isMissingText = attributes["t"] == "s" && Int(value).map(strings.indices.contains) == false
+        guard !isMissingText else { throw XMLWalk.damaged }
         let number = attributes["t"] ?? "n" == "n" ? Double(value) : nil
         let text =
           number.flatMap { format?.text(of: $0, epoch: epoch) }

@@ -13,13 +13,14 @@ final class XMLWalk {
   private var text = ""
   private var problem: Table.Problem?
 
+  static let damaged = Table.Problem(line: nil, reason: "the workbook is damaged. Save it again, or as CSV")
+
   /// Expat has no limit of its own. A workbook's elements are about ten deep.
   private static let maxDepth: Int = 256
 
   /// Reads a document. Empty data has no elements.
   static func read(_ document: Data, visit: @escaping Visit) throws(Table.Problem) {
     guard !document.isEmpty else { return }
-    let damaged = Table.Problem(line: nil, reason: "the workbook is damaged. Save it again, or as CSV")
     // A document type could define entities that expand without bound. No spreadsheet writes one, or UTF-16.
     guard !document.contains(0), document.range(of: Data("<!DOCTYPE".utf8)) == nil,
       let length = Int32(exactly: document.count), let walk = XMLWalk(visit: visit)

@@ -77,6 +77,35 @@ struct WorkbookFormatTests {
     #expect("\(try #require(error))".contains("the workbook is damaged"))
   }
 
+  private func relocatedWorkbook(stringsAt path: String, linkedAs target: String) throws -> Data {
+    let parts = [
+      "[Content_Types].xml": "<all><Override ContentType='sheet.main+xml' PartName='/book/main.xml'/></all>",
+      "book/main.xml": "<workbook xmlns:r='r'><sheet name='a' r:id='1'/></workbook>",
+      "book/_rels/main.xml.rels":
+        "<all><Relationship Id='1' Target='a.xml'/><Relationship Id='2' Type='types/sharedStrings' Target='\(target)'/></all>",
+      "book/a.xml": "<all><row><c t='s'><v>0</v></c></row><row><c t='s'><v>1</v></c></row></all>",
+      path: "<all><si><t>id</t></si><si><t>ana</t></si></all>",
+    ]
+    var zip = ZipWriter()
+    for (name, text) in parts { try zip.add(name, Data(text.utf8)) }
+    return zip.finished()
+  }
+
+  @Test(arguments: [
+    ("book/Texts.xml", "texts.xml"), ("other/texts.xml", "../other/./texts.xml"),
+    ("my texts.xml", "/my%20texts.xml"),
+  ])
+  func `Parts are found through the relationships`(path: String, target: String) throws {
+    let file = try relocatedWorkbook(stringsAt: path, linkedAs: target)
+    #expect(try Roster(file, name: "r.xlsx").students.map(\.id) == ["ana"])
+  }
+
+  @Test func `Missing texts are not read as empty cells`() throws {
+    let file = try relocatedWorkbook(stringsAt: "book/texts.xml", linkedAs: "lost.xml")
+    let error = #expect(throws: (any Error).self) { try Roster(file, name: "r.xlsx") }
+    #expect("\(try #require(error))".contains("the workbook is damaged"))
+  }
+
   @Test func `A cover sheet is named as the reason for a missing header`() throws {
     let file = try workbook(["Autumn term"], [], moreSheets: "<sheet name='b' r:id='2'/>")
     let error = #expect(throws: (any Error).self) { try Roster(file, name: "r.xlsx") }
