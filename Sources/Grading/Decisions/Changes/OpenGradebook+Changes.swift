@@ -31,6 +31,8 @@ extension OpenGradebook {
     guard settings.settings.skippedNames.isEmpty else { return }
     var last = try gradebook.lastReport()
     let (records, now) = (try self.records(), Date())
+    // The records may include what another command has done in between.
+    last.changes? += try gradebook.changes(after: last.lastChange)
     let course = suites.map(CourseWeek.init)
     let current = ClassGrades(records, settings: settings.settings, weeks: course, now: now)
     let text = try gradebook.latestSettings()
@@ -56,7 +58,7 @@ extension OpenGradebook {
     }
     try ifWritable {
       try gradebook.useSettings(settings.text)
-      try gradebook.recordReport(of: changes.updates, logging: report.log)
+      try gradebook.recordReport(of: changes.updates, logging: report.log, after: &last)
     }
   }
 
@@ -75,7 +77,7 @@ extension OpenGradebook {
       }
     }
     guard !changes.updates.isEmpty || last.changes?.isEmpty != true else { return }
-    try ifWritable { try gradebook.recordReport(of: changes.updates, logging: report.log) }
+    try ifWritable { try gradebook.recordReport(of: changes.updates, logging: report.log, after: &last) }
     last.grades.merge(changes.updates) { $0.merging($1) { $1 } }
   }
 

@@ -40,7 +40,9 @@ struct GradebookTests {
     ])
     try gradebook.record(
       SubmittedFile(scope: Scope(week: "week1"), source: "a", digest: "d1", students: ["ana"]))
-    try gradebook.recordReport(of: ["ana": ["week1": ReportedGrade(value: "5", lastKnown: "5")]], logging: [])
+    var last = try gradebook.lastReport()
+    try gradebook.recordReport(
+      of: ["ana": ["week1": ReportedGrade(value: "5", lastKnown: "5")]], logging: [], after: &last)
     try gradebook.setTeams(["ana": "red"], in: Scope(week: "week1"), reason: "")
     try gradebook.remember(teamCells: ["ana": "red"], inRosterAt: "/a")
     try gradebook.renameAssignment("report", to: "essay", reason: "")
