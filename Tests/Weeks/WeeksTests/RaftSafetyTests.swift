@@ -83,6 +83,23 @@ struct RaftSafetyTests {
     #expect(found?.requirement.id == (isCutShort ? nil : "term-never-decreases"))
   }
 
+  @Test(arguments: [false, true])
+  func `A follower may show a commit that needed a removal which it has not received`(isRemoved: Bool) throws
+  {
+    var cluster = Cluster(4, firstMembers: 4)
+    try cluster.elect(0, term: 1, voters: [0, 1, 2])
+    for node in 0..<3 { try cluster.write(node, from: 1, terms: [1]) }
+    try cluster.commit(0, 1)
+    for node in 0..<2 { try cluster.write(node, from: 2, terms: [1]) }
+    if isRemoved {
+      try cluster.write(0, from: 3, terms: [1]) { $0.members = 0b0111 }
+      try cluster.commit(0, 2)
+    }
+    cluster.restart(0, cuttingShort: true)
+    let found = violation(in: cluster) { cluster throws(Violation) in try cluster.commit(1, 2) }
+    #expect((found == nil) == isRemoved, "\(String(describing: found))")
+  }
+
   @Test("sees two leaders in one term")
   func electionSafety() throws {
     var cluster = Cluster(5)

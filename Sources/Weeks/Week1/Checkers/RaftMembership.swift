@@ -24,6 +24,15 @@ extension RaftSafety {
     (bits & voters).nonzeroBitCount * 2 > voters.nonzeroBitCount
   }
 
+  /// Whether some nodes are a majority of the members at an index, or of those after a later change.
+  ///
+  /// A follower is the first to show a commit if a crash interrupted the leader's handler, and its own log may have other members.
+  func leaderCouldCommit(_ index: Int, storedOn bits: UInt64) -> Bool {
+    let atIndex = membershipEntries.last { $0.index <= index }?.members ?? firstMembers
+    return isMajority(bits, of: atIndex)
+      || membershipEntries.contains { $0.index > index && isMajority(bits, of: $0.members) }
+  }
+
   /// The voters in words: their number where all nodes are.
   func electorate(of node: Int) -> Text {
     let voters = voters(of: node)

@@ -291,7 +291,11 @@ extension RaftSafety {
         bits = holders(of: mark, at: index)
       }
     }
-    guard isMajority(bits, of: voters) || isMajority(bits, of: earlierVoters) else {
+    let isFollowing = state.role != .leader && before.role != .leader
+    guard
+      isMajority(bits, of: voters) || isMajority(bits, of: earlierVoters)
+        || (isFollowing && leaderCouldCommit(index, storedOn: bits))
+    else {
       throw commitWithoutMajority(node, index, own, state, from: before)
     }
     // An entry that every node stores is safe, whatever its term.
