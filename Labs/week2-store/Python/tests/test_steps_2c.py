@@ -47,6 +47,19 @@ def test_write_waits_for_quorum() -> None:
     assert reply != Stored(), "with 2 replicas reachable, W = 3 must not succeed, but it did"
 
 
+def test_read_finds_newest() -> None:
+    cluster = StoreCluster(3)
+    for key, writer in [("tea", "n1"), ("milk", "n2"), ("rice", "n3")]:
+        # Only the writer gets the value.
+        cluster.partition(writer)
+        cluster.put(key, "cup", w=1, through=writer)
+        cluster.advance(ms=50)
+        cluster.heal()
+        for node in cluster.ids:
+            values = cluster.get(key, r=3, through=node)
+            assert values == ["cup"], f"a get through {node} must find {['cup']}, but got {values}"
+
+
 def test_blind_write_is_visible() -> None:
     cluster = StoreCluster(5)
     replicas = cluster.replicas("tea")

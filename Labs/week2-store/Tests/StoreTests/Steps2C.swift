@@ -62,6 +62,21 @@ import Testing
     #expect(reply != .stored, "with 2 replicas reachable, W = 3 must not succeed, but it did")
   }
 
+  @Test func readFindsNewest() throws {
+    let cluster = try Cluster(3)
+    for (key, writer) in [("tea", 1), ("milk", 2), ("rice", 3)] {
+      // Only the writer gets the value.
+      try cluster.cut(writer)
+      try cluster.put(key, "cup", w: 1, through: writer)
+      try cluster.advance(milliseconds: 50)
+      try cluster.cut(writer, false)
+      for node in cluster.nodes {
+        let values = try cluster.get(key, r: 3, through: node)
+        #expect(values == ["cup"], "a get through n\(node) must find \(["cup"]), but got \(shown(values))")
+      }
+    }
+  }
+
   @Test func blindWriteIsVisible() throws {
     let cluster = try Cluster(5)
     let replicas = try cluster.replicas(of: "tea")
