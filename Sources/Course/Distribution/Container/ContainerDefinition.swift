@@ -19,6 +19,8 @@ package struct ContainerDefinition {
   /// The release that the course is tested with.
   package static let swiftRelease: String = "6.3.1"
 
+  private static let user: String = "student"
+
   private let contents: Contents
   private let processors: [Processor]
 
@@ -71,10 +73,13 @@ package struct ContainerDefinition {
     }
     return """
       \(start)
-      RUN apt-get update && apt-get install -y --no-install-recommends ca-certificates curl git kcat less procps python3 python3-pytest && rm -rf /var/lib/apt/lists/*
+      RUN apt-get update && apt-get install -y --no-install-recommends ca-certificates curl git kcat less openssh-client procps python3 python3-pytest sudo && rm -rf /var/lib/apt/lists/*
       ENV LANG=C.UTF-8
       ADD \(archive) /opt/
       RUN ln -s /opt/\(InstallArchive.folderName)/bin/lab /usr/local/bin/lab
+      # The editor gives this user your own user id, so that files belong to you. Ubuntu's user would be in the way.
+      RUN if id ubuntu >/dev/null 2>&1; then userdel ubuntu; fi && useradd --create-home --shell /bin/bash \(Self.user) && echo '\(Self.user) ALL=(ALL) NOPASSWD: ALL' >/etc/sudoers.d/\(Self.user)
+      USER \(Self.user)
 
       """
   }
@@ -87,6 +92,7 @@ package struct ContainerDefinition {
     let entries = [
       #""name": "Distributed systems lab""#,
       #""build": { "dockerfile": "Dockerfile" }"#,
+      #""remoteUser": "\#(Self.user)""#,
       #""forwardPorts": [8080, 8081, 8082, 8083, 8084, 8085, 8086]"#,
       #""postCreateCommand": "lab doctor""#,
       #""customizations": { "vscode": { "extensions": \#(extensions) } }"#,

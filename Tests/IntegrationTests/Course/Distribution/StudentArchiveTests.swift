@@ -149,7 +149,10 @@ struct StudentArchiveTests {
     }
     let settings = try JSONSerialization.jsonObject(with: data("devcontainer.json")) as? [String: Any]
     #expect(settings?["build"] as? [String: String] == ["dockerfile": "Dockerfile"])
-    #expect(try String(decoding: data("Dockerfile"), as: UTF8.self).contains("ADD lab.tar.gz"))
+    let dockerfile = try String(decoding: data("Dockerfile"), as: UTF8.self)
+    #expect(dockerfile.contains("ADD lab.tar.gz") && dockerfile.contains(" openssh-client "))
+    let user = try #require(settings?["remoteUser"] as? String)
+    #expect(user != "root" && dockerfile.hasSuffix("\nUSER \(user)\n"))
     #expect(try data(".gitignore") == Data("mine\n!lab.tar.gz\n".utf8))
     let tracked = try LabProcess.shell(
       "echo '*.gz' >> .gitignore && git init -q . && git add -A && git ls-files .devcontainer", in: course)
