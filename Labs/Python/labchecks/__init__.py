@@ -1,4 +1,4 @@
-"""Write the checks of a graded exercise. `lab read exercises` is the reference."""
+"""Write the checks of a graded exercise. `lab read exercises` is the guide."""
 
 from labchecks._events import Client, Event, Operation, Output, Received, Restart, Sent
 from labchecks._exercise import Exercise

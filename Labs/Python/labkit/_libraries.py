@@ -1,6 +1,7 @@
 """Finds the two shared libraries that `lab` puts into a course folder."""
 
 import os
+import sys
 from importlib.machinery import ExtensionFileLoader, ModuleSpec
 from types import ModuleType
 
@@ -16,5 +17,11 @@ def path_of(file_name: str) -> str:
 
 def load_extension() -> ModuleType:
     """The module that is compiled from the folder `native`."""
+    # Such a build lays its objects out differently, so loading the module would crash it.
+    if "t" in sys.abiflags:
+        raise ImportError(
+            f"labkit cannot run on a free-threaded Python, such as {sys.executable}."
+            " Use an ordinary build, whose name does not end in t."
+        )
     loader = ExtensionFileLoader("_labkit", path_of("_labkit.abi3.so"))
     return loader.create_module(ModuleSpec(loader.name, loader, origin=loader.path))

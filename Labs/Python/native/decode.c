@@ -278,8 +278,11 @@ static PyObject *decode(PyObject *module, PyObject *data) {
     decoder = (Decoder){COMPACT, 0, {span.start + 1, span.length - 1}};
   PyObject *value = read_value(&decoder);
   if (value) return value;
-  if (!PyErr_ExceptionMatches(PyExc_ValueError) && !PyErr_ExceptionMatches(PyExc_LookupError))
-    return NULL;
+  // The last two come from parts that do not fit their class, such as a list in a set.
+  bool is_invalid =
+      PyErr_ExceptionMatches(PyExc_ValueError) || PyErr_ExceptionMatches(PyExc_LookupError) ||
+      PyErr_ExceptionMatches(PyExc_TypeError) || PyErr_ExceptionMatches(PyExc_AttributeError);
+  if (!is_invalid) return NULL;
   PyErr_Clear();
   return call_hook("refuse_data", data);
 }

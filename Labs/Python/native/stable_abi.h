@@ -46,7 +46,7 @@ extern PyObject _Py_NoneStruct, _Py_TrueStruct, _Py_FalseStruct;
 
 extern PyObject PyBaseObject_Type, PyBool_Type, PyBytes_Type, PyDict_Type, PyFloat_Type;
 extern PyObject PyList_Type, PyLong_Type, PyTuple_Type, PyUnicode_Type;
-extern PyObject *PyExc_IndexError, *PyExc_LookupError;
+extern PyObject *PyExc_AttributeError, *PyExc_IndexError, *PyExc_LookupError;
 extern PyObject *PyExc_TypeError, *PyExc_ValueError;
 
 PyObject *Py_NewRef(PyObject *);

@@ -25,7 +25,10 @@ package enum Doctor {
   /// Runs the checks in order, and reports each as it ends. Those that need a compiler are skipped without one.
   ///
   /// Only the `languages` are checked. If there are none, all are, and it is enough that one of them works.
-  package static func examine(languages: [any ProgrammingLanguage] = [], _ report: (Finding) -> Void) {
+  /// The engine is checked only in a `course` folder, which has its own copy.
+  package static func examine(
+    languages: [any ProgrammingLanguage] = [], in course: Course? = nil, _ report: (Finding) -> Void
+  ) {
     let checked = ProgrammingLanguages.all.filter { language in
       languages.isEmpty || languages.contains { $0.id == language.id }
     }
@@ -60,6 +63,8 @@ package enum Doctor {
         )
       }
     }
+    let working = zip(checked, tools).filter { $1.status == .passed }.map(\.0)
+    if let finding = engine(of: working, in: course) { report(finding) }
     report(runtime())
     report(check("records", "Check that the temporary folder is writable and not full.", records))
     report(check("processes", "Run: sudo mount -t proc proc /proc", processes))
@@ -89,6 +94,24 @@ package enum Doctor {
     do { return Finding(topic: topic, status: .passed, text: try test()) } catch {
       let text = (error as? LabError)?.doctorFinding ?? "\(error)"
       return Finding(topic: topic, status: .failed, text: text, advice: advice)
+    }
+  }
+
+  private static func engine(of languages: [any ProgrammingLanguage], in course: Course?) -> Finding? {
+    let folder = course?.folder.path ?? FileManager.default.currentDirectoryPath
+    if FileSystem.forbidsPrograms(atPath: folder) {
+      return Finding(
+        topic: "engine", status: course == nil ? .warning : .failed,
+        text: "this folder is mounted with noexec, so no program starts",
+        advice: "Keep your course folder on another file system, such as your home folder's.")
+    }
+    guard let course, languages.contains(where: \.isInterpreted) else { return nil }
+    return check(
+      "engine",
+      "Delete the folders .lab/engine and .lab/python, which lab restores. If that does not help, install lab again."
+    ) {
+      for language in languages { try language.checkEngine(in: course) }
+      return "the interpreter loads it"
     }
   }
 

@@ -26,6 +26,8 @@ public protocol ProgrammingLanguage: ProgramRuntime {
   func library(in course: any Workspace) -> URL
   /// Compiles the library for confined builds, which cannot write into its folder.
   func precompileLibrary(in course: any Workspace) throws
+  /// Throws if its interpreter cannot load the course folder's engine. A compiled program contains the engine.
+  func checkEngine(in course: any Workspace) throws
   /// Checks and builds a week, without running any of its code.
   ///
   /// - Throws: A `BuildFailure` if the code does not build.
@@ -55,6 +57,9 @@ public protocol ProgrammingLanguage: ProgramRuntime {
 extension ProgrammingLanguage {
   /// "swift"
   public var id: String { name.lowercased() }
+
+  /// Does nothing, which is right for a compiled language.
+  public func checkEngine(in course: any Workspace) throws {}
 
   /// The layout's source folder.
   public var sourceFolder: String { layout.sourceFolder }

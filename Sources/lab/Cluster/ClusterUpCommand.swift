@@ -98,7 +98,8 @@ struct ClusterUpCommand: ParsableCommand {
           showExamples(of: service)
         }
         let page = BrowserAddress.current.of(port: port)
-        return Screen.say("\nWatch it: \(page)   Stop it: lab cluster down --port \(port)")
+        Screen.say("\nWatch it: \(page)")
+        return Screen.say("Stop it: lab cluster down --port \(port)")
       }
       Thread.sleep(forTimeInterval: 0.05)
     }

@@ -10,10 +10,12 @@ struct DoctorCommand: ParsableCommand {
   @OptionGroup var programming: LanguageOption
 
   func run() throws {
-    let started = (try? Lab.openCourse()).map(Lab.startedSuites) ?? []
+    let course = try? Lab.openCourse()
+    let started = course.map(Lab.startedSuites) ?? []
 
     var isWell = true
-    Doctor.examine(languages: programming.language.map { [$0] } ?? started.map(\.language)) { finding in
+    Doctor.examine(languages: programming.language.map { [$0] } ?? started.map(\.language), in: course) {
+      finding in
       let mark =
         switch finding.status {
         case .passed: Screen.paint("✔", .green)

@@ -173,8 +173,13 @@ def test_a_cycle_is_refused_before_it_is_written_twice(wrap):
 
 @pytest.mark.parametrize(
     "data",
-    [b"", dumps((5, "builtins:bytearray", 2**40), 2), dumps((5, "test_codec:Plain"), 2)],
-    ids=["empty", "huge", "constructor"],
+    [
+        b"",
+        dumps((5, "builtins:bytearray", 2**40), 2),
+        dumps((5, "test_codec:Plain"), 2),
+        dumps((5, "builtins:frozenset", [(0, None, [])]), 2),
+    ],
+    ids=["empty", "huge", "constructor", "unhashable"],
 )
 def test_data_that_no_value_encodes_to_is_refused(data):
     with pytest.raises(NodeError, match=f"these {len(data)} bytes"):

@@ -3,6 +3,7 @@
 import gc
 import hashlib
 import random
+import subprocess
 import sys
 from collections import Counter, defaultdict, deque
 from contextlib import suppress
@@ -68,7 +69,7 @@ def random_values(count):
     return [random_value(choices) for _ in range(count)]
 
 
-def test_the_bytes_and_digests_are_those_of_release_090f2ce1():
+def test_the_bytes_and_digests_are_those_of_version_0_4_0():
     digest = hashlib.sha256()
     for value in random_values(5000):
         for data in (encode(value), encode_compactly(value)):
@@ -148,3 +149,11 @@ def test_nothing_leaks_after_success_or_an_error():
 
     before = blocks_after(200)
     assert blocks_after(2000) - before < 500
+
+
+def test_a_free_threaded_build_is_refused_before_the_extension_is_loaded():
+    script = "import sys; sys.abiflags = 't'; import labkit"
+    result = subprocess.run(
+        [sys.executable, "-c", script], capture_output=True, text=True, check=False
+    )
+    assert "ImportError: labkit cannot run on a free-threaded Python" in result.stderr

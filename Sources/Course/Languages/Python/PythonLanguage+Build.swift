@@ -35,7 +35,8 @@ extension PythonLanguage {
     }
     let needs = report.needs.map { $0.need(below: layout.sourceFolder) }
     guard report.errors.isEmpty else {
-      var failure = BuildFailure(errors: report.errors.map { $0.text(in: layout, of: suite) }, logFile: nil)
+      let errors = report.errors.map { $0.text(in: layout, of: suite) }
+      var failure = try BuildFailure(errors: errors + notes(onUnmet: needs), logFile: nil)
       // The other errors are the course's own rules, which hold in every version.
       if !needs.isEmpty || report.errors.contains(where: { $0.kind == "syntax" }) {
         failure.versionNeeds = needs
@@ -48,7 +49,20 @@ extension PythonLanguage {
       "\(layout.sourceFolder + $0.path):\($0.line): the attribute `\($0.name)` is assigned but never read. Did you mean `\($0.similar)`?"
     }
     built.warnings += report.slips.map { $0.text(in: layout, of: suite) }
+    built.warnings += try notes(onUnmet: needs)
     return built
+  }
+
+  /// Names the newest feature that this interpreter lacks, because the student's editor and pytest may use another one.
+  private func notes(onUnmet needs: [VersionNeed]) throws -> [Text] {
+    let interpreter = try PythonInterpreter.current()
+    guard let release = LanguageVersion(in: interpreter.version),
+      let need = needs.first(where: { $0.version > release })
+    else { return [] }
+    return [
+      need.text(in: self) + ". "
+        + "lab uses \(interpreter.version), in \(interpreter.executable). Rewrite this, or set LAB_PYTHON to a newer one's path."
+    ]
   }
 }
 

@@ -49,6 +49,15 @@ struct PythonLanguage: ProgrammingLanguage {
     ])
   }
 
+  func checkEngine(in course: any Workspace) throws {
+    try prepare(course)
+    let launch = try launch(course.hidden.path, isSandboxed: false, usesRandomHashing: false)
+    let problem = try Tool.output(
+      of: ["/usr/bin/env", "-i", "-C", library(in: course).path] + launch.environment.map { "\($0)=\($1)" }
+        + launch.interpreter + ["-m", "labbuild.engine_check"])
+    guard problem.isEmpty else { throw LabError(problem) }
+  }
+
   func launch(_ program: String, isSandboxed: Bool, usesRandomHashing: Bool) throws -> ProgramLaunch {
     try launch(engine: EngineLibrary.file(for: program), usesRandomHashing: usesRandomHashing)
   }

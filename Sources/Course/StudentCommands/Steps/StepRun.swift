@@ -68,7 +68,7 @@ package struct StepRun {
     } else {
       view.show(findings.first, at: position)
       view.showEarlierPass(try store.lastPassingVersion(week: test.suite.week, stage: stage.id), at: position)
-      if !isWatched { view.showCommands() }
+      if !isWatched { view.showCommands(after: findings.first.failure) }
     }
     return .open(state: position?.text ?? Text(verbatim: stage.id), findings.first)
   }

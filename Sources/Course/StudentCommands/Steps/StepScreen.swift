@@ -68,7 +68,14 @@ struct StepScreen {
     }
   }
 
-  func showCommands() {
+  func showCommands(after failure: StepChecker.Failure) {
+    if case .scenario(let result) = failure, result.outcome == .labError {
+      return Screen.say("This is an error in lab, not in your code. Type: lab doctor")
+    }
+    showCommands()
+  }
+
+  private func showCommands() {
     Screen.say(
       "Check: lab next\(argument)   Why it fails: lab next\(argument) --explain   Stuck: lab hint\(argument)")
   }

@@ -44,7 +44,7 @@ enum Advice {
     case .incomplete:
       "Next: make that handler faster. lab test \(failure.scenario.id) --seeds \(failure.scenario.seeds) runs without the limit."
     case .labError where failing?.reference != nil:
-      "The checks could not run to their end, which costs no points. Show this message to your instructor."
+      "The checks could not run to their end, which costs no points. If lab doctor finds no cause, show this message to your instructor."
     case .labError: "This is an error in lab, not in your code. Type: lab doctor"
     case .notExercised where failure.scenario.pool != nil && failure.seedsRun > 0:
       "Next: lab test \(failure.scenario.id), with all its seeds."

@@ -29,6 +29,9 @@ public final class HostedProcess {
 
   private let scrutiny: Scrutiny
   private let runtime: any ProgramRuntime
+  private let isInterpreted: Bool
+  /// Whether the program has sent its first frame.
+  private var hasConnected: Bool = false
   private var inspectedHandlers: [Inspection.Handler] = []
   /// Roughly the memory that they take.
   private var inspectedBytes: Int = 0
@@ -64,6 +67,7 @@ public final class HostedProcess {
     self.scrutiny = scrutiny
     self.runtime = runtime
     let launch = try runtime.launch(program, isSandboxed: isSandboxed, usesRandomHashing: usesRandomHashing)
+    isInterpreted = !launch.interpreter.isEmpty
     var environment = launch.environment
     if !isSandboxed { environment["PATH"] = "/usr/bin:/bin" }
     // With LD_BIND_NOW, symbols are resolved once before the forks instead of in each boot.
@@ -98,22 +102,22 @@ public final class HostedProcess {
       environment["LAB_HOSTED"] = "1"
       var sandbox = Sandbox.forNode(program: program, environment: environment, mounts: launch.mounts)
       sandbox.limits.processorSeconds *= runtime.processorTimeFactor
-      sandbox.isForInterpreter = !launch.interpreter.isEmpty
+      sandbox.isForInterpreter = isInterpreted
       process = try ChildProcess(
         executable: Sandbox.nodeProgram, interpreter: launch.interpreter, environment: [:], limits: limits,
         in: sandbox, forkRequests: forkRequests, prints: prints)
     } else {
       let launcher = try (StudentUser.current()?.launcher ?? []) + launcher
-      let isForked = !launch.interpreter.isEmpty
       let words = launcher + launch.interpreter + [program]
       let zygote =
-        isForked ? try zygotes?.zygote(zygoteNumber, running: words, environment: startEnvironment) : nil
+        isInterpreted ? try zygotes?.zygote(zygoteNumber, running: words, environment: startEnvironment) : nil
       process = try ChildProcess(
         executable: program, interpreter: launch.interpreter, environment: environment, limits: limits,
         under: launcher, forkRequests: forkRequests, prints: prints, zygote: zygote)
     }
     programPID = process.pid
     var reader = WireReader(try receive())
+    hasConnected = true
     if isSandboxed { programPID = ProcessTree.children(of: process.pid).first ?? programPID }
     guard try reader.byte() == HostAnswer.hello.rawValue else {
       throw ProgramTrouble(
@@ -294,6 +298,15 @@ public final class HostedProcess {
         message: "the process was killed (signal 9), perhaps because the system ran out of memory")
     case .ended(.signaled(let signal)):
       return trapped(signal: signal)
+    case .ended(.exited(let code)) where !hasConnected:
+      let lastLine = process.printedText.split(separator: "\n").last.map {
+        ProgramMessage.argument(ArraySlice($0.utf8))
+      }
+      return ProgramTrouble(
+        // An interpreter runs none of the student's code before it connects.
+        outcome: isInterpreted ? .labError : .exited,
+        message: lastLine.map { "the program could not start: \($0)" }
+          ?? "the program exited with code \(code) \(place)")
     case .ended(.exited(let code)):
       return ProgramTrouble(outcome: .exited, message: "the program exited with code \(code) \(place)")
     case .hung:

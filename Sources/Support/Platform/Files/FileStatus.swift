@@ -44,6 +44,9 @@ package enum FileSystem {
   /// The `statfs` type of the file system that holds a path; 0 if it cannot be determined.
   package static func type(atPath path: String) -> UInt32 { lab_file_system_type(path) }
 
+  /// Whether the file system that holds a path is mounted with `noexec`.
+  package static func forbidsPrograms(atPath path: String) -> Bool { lab_is_mounted_noexec(path) != 0 }
+
   /// Renames a file in one step, replacing the target.
   package static func rename(_ path: String, to target: String) throws(SystemError) {
     guard Glibc.rename(path, target) == 0 else { throw .last }

@@ -12,6 +12,7 @@
 #include <sys/prctl.h>
 #include <sys/socket.h>
 #include <sys/syscall.h>
+#include <sys/statvfs.h>
 #include <sys/vfs.h>
 #include <unistd.h>
 
@@ -22,6 +23,11 @@ int lab_shared_memory(const char *name) { return memfd_create(name, MFD_CLOEXEC)
 unsigned lab_file_system_type(const char *path) {
   struct statfs status;
   return statfs(path, &status) == 0 ? (unsigned)status.f_type : 0;
+}
+
+int lab_is_mounted_noexec(const char *path) {
+  struct statvfs status;
+  return statvfs(path, &status) == 0 && (status.f_flag & ST_NOEXEC) != 0;
 }
 
 static int interrupt_pipe[2] = {-1, -1};

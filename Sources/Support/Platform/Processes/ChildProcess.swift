@@ -229,7 +229,7 @@ public final class ChildProcess {
     traffic.frames += 1
     traffic.bytes += outbox.count
     var written = 0
-    var wait = Wait()
+    var wait = Wait(isForFrame: false)
     while written < outbox.count {
       let count = outbox.withUnsafeBytes { write(input, $0.baseAddress! + written, $0.count - written) }
       if count > 0 {
@@ -278,7 +278,7 @@ public final class ChildProcess {
   }
 
   private func readBytes(upTo count: Int) throws(Trouble) {
-    var wait = Wait()
+    var wait = Wait(isForFrame: true)
     while true {
       // Mostly a frame comes at once, and is waited for alone: to look at what is printed as well, and at the clock, takes
       // as long as to read the frame. For a limit that ends before its next tick the kernel would set a timer each time.
@@ -299,6 +299,7 @@ public final class ChildProcess {
 
   /// A wait for the process to take a frame, or to answer.
   private struct Wait {
+    let isForFrame: Bool
     var milliseconds = 0
     /// When the process was last watched over, or when `lab` found that it has to wait.
     var watched: SuspendingClock.Instant?
@@ -319,11 +320,16 @@ public final class ChildProcess {
     guard last.duration(to: .now) >= .milliseconds(50) else { return }
     wait.milliseconds += 50
     wait.watched = .now
-    try watchOver(wait.milliseconds)
+    try watchOver(wait.milliseconds, isReceiving: wait.isForFrame)
   }
 
-  private func watchOver(_ waitedMilliseconds: Int) throws(Trouble) {
-    if let ending = forkServer?.endingOfNode() { throw .ended(ending) }
+  private func watchOver(_ waitedMilliseconds: Int, isReceiving: Bool) throws(Trouble) {
+    if let ending = forkServer?.endingOfNode() {
+      // The node may have sent its last frame, such as an exception, since the pipe was last read.
+      var frames = pollfd(fd: output, events: Int16(POLLIN), revents: 0)
+      if isReceiving, poll(&frames, 1, 0) > 0 { return }
+      throw .ended(ending)
+    }
     let resident = residentBytes()
     if resident > limits.residentBytes {
       terminate()

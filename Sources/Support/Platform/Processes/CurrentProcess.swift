@@ -22,12 +22,4 @@ package enum CurrentProcess {
 
   /// Has the system kill this process when its parent ends.
   package static func endWithParent() { lab_die_with_parent() }
-
-  /// The peak of this process's memory since the last call, in MiB.
-  package static func takePeakMebibytes() -> Double {
-    let status = (try? String(contentsOfFile: "/proc/self/status", encoding: .utf8)) ?? ""
-    let line = status.split(separator: "\n").first { $0.hasPrefix("VmHWM:") } ?? ""
-    try? Data("5".utf8).write(to: URL(fileURLWithPath: "/proc/self/clear_refs"))
-    return (line.split(separator: " ").dropFirst().first.flatMap { Double($0) } ?? 0) / 1_024
-  }
 }

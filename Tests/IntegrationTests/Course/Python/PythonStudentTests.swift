@@ -107,6 +107,29 @@ struct PythonStudentTests {
     #expect(missing.status == 1 && missing.output.contains("LAB_PYTHON"))
   }
 
+  @Test func `An engine that cannot be loaded is named by lab test and by lab doctor`() throws {
+    let course = try PythonCourse("week0")
+    #expect(try course.lab("doctor").output.contains("✔ engine"))
+    let engine = course.folder.appendingPathComponent(".lab/engine/libLabKit.so")
+    // lab would restore a file of another size.
+    try Data(count: Data(contentsOf: engine).count).write(to: engine, options: .atomic)
+    let test = try course.lab("test", "0A").output
+    #expect(test.contains(/(?s)could not start:.*libLabKit.so.*lab doctor/), "\(test)")
+    #expect(try course.lab("next").output.contains("lab doctor"))
+    let doctor = try course.lab("doctor")
+    #expect(doctor.status == 1 && doctor.output.contains(/(?s)✘ engine.*libLabKit.so/), "\(doctor.output)")
+  }
+
+  @Test func `Only a syntax error that depends on the version names the interpreter`() throws {
+    for (statement, isTooNew) in [("lazy import math", true), ("if True print(1)", false)] {
+      let course = try PythonCourse("week0")
+      _ = try course.insert(statement, before: "context.send(", in: server)
+      let result = try course.lab("test", "0A")
+      let said = result.output + result.errors
+      #expect(said.contains(/(?s)needs\s+Python\s+3.15.*Python\s+3.*LAB_PYTHON/) == isTooNew, "\(said)")
+    }
+  }
+
   @Test func `A deleted engine is restored`() throws {
     let course = try PythonCourse("week0")
     try FileManager.default.removeItem(at: course.folder.appendingPathComponent(".lab/engine/libLabKit.so"))

@@ -13,6 +13,9 @@ int lab_shared_memory(const char *name);
 /// The type of the file system that holds a path, as `statfs` reports it; 0 if it cannot be determined.
 unsigned lab_file_system_type(const char *path);
 
+/// Whether the file system that holds a path runs no programs and loads no libraries.
+int lab_is_mounted_noexec(const char *path);
+
 /// Catches SIGINT, SIGTERM and SIGHUP from now on. Returns a descriptor on which one byte comes, the signal's number, or
 /// -1 with errno. Call it once, before other threads are started.
 int lab_catch_interrupts(void);
