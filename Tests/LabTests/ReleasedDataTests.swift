@@ -3,7 +3,7 @@ import GradebookDatabase
 import TestSupport
 import Testing
 
-/// The data that releases 330e7f4, 800d5aa and 1873d537 wrote.
+/// The data that the three releases of version 0.1.0 wrote.
 struct ReleasedDataTests {
   private func firstWeek(in file: URL) throws -> [NSDictionary] {
     let students = try #require(
@@ -33,7 +33,7 @@ struct ReleasedDataTests {
   }
 
   @Test func `The gradebook with deadlines per stage gives the same exports`() throws {
-    let folder = try ReleasedData.instructorFolder(of: "800d5aa")
+    let folder = try ReleasedData.instructorFolder(of: "0.1.0-800d5aa")
     func text(_ name: String) throws -> String {
       try String(contentsOf: folder.appendingPathComponent(name), encoding: .utf8)
     }
@@ -61,7 +61,7 @@ struct ReleasedDataTests {
   @Test func `The gradebook with assignments keeps their points, and prints the total that it corrects`()
     throws
   {
-    let folder = try ReleasedData.instructorFolder(of: "1873d537")
+    let folder = try ReleasedData.instructorFolder(of: "0.1.0-1873d537")
     func text(_ name: String) throws -> String {
       try String(contentsOf: folder.appendingPathComponent(name), encoding: .utf8)
     }

@@ -5,12 +5,13 @@ extension SuiteSession {
   /// A scenario with at most so many seeds has long runs, and waits for its turn.
   static let maxSeedsOfSlowScenario: Int = 10
 
-  private static let seedsOfSample: Int = 4
+  /// The first three seeds are an ordinary, an extended and a composed one, where a scenario has those kinds.
+  static let fewSeeds: Int = 3
 
   /// Runs a scenario's first seeds, and postpones the rest unless one of those fails.
   func sample(_ scenario: Scenario, _ runs: ScenarioRuns) -> ScenarioResult {
     let isSlow = scenario.ordinarySeeds <= Self.maxSeedsOfSlowScenario
-    let result = runs.run(scenario, seeds: nil, below: isSlow ? 0 : Self.seedsOfSample)
+    let result = runs.run(scenario, seeds: nil, below: isSlow ? 0 : Self.fewSeeds)
     guard result.failingSeed == nil else { return result }
     var postponed = ScenarioResult(scenario: scenario, outcome: .skipped)
     postponed.isPostponed = true

@@ -2,9 +2,8 @@ import Runner
 
 /// A provisional result from a few seeds per scenario.
 extension SuiteSession {
-  /// The first three seeds are an ordinary, an extended and a composed one, where a scenario has those kinds.
   static func quickSeeds(of scenario: Scenario) -> Int {
-    scenario.ordinarySeeds <= maxSeedsOfSlowScenario ? 1 : 3
+    scenario.ordinarySeeds <= maxSeedsOfSlowScenario ? 1 : fewSeeds
   }
 
   static func provisional(_ result: ScenarioResult) -> ScenarioResult {

@@ -34,7 +34,7 @@ struct OwnTopicsTests {
   }
 
   @Test func `A perfect student of three own exercises has 34 of 34`() throws {
-    let release = ReleasedData.folder.deletingLastPathComponent().path + "/8770ffcc/own-exercises"
+    let release = ReleasedData.folder.deletingLastPathComponent().path + "/0.5.0/own-exercises"
     let units = ["mapreduce", "snapshots", "paxos"]
     try term.shell(
       "cp -R '\(release)/exercises' . && cd exercises/paxos && touch flow.png && echo '![flow](flow.png)' >> README.md"

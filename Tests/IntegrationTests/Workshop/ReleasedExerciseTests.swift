@@ -2,10 +2,10 @@ import Foundation
 import TestSupport
 import Testing
 
-/// The class, the student's folder and the exercises that release 8770ffcc wrote.
+/// The class, the student's folder and the exercises that release 0.5.0 wrote.
 @Suite(.needsSandbox)
 struct ReleasedExerciseTests {
-  private let release = ReleasedData.folder.deletingLastPathComponent().path + "/8770ffcc"
+  private let release = ReleasedData.folder.deletingLastPathComponent().path + "/0.5.0"
   private let term: Term
 
   init() throws {

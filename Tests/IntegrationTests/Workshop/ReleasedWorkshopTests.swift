@@ -4,12 +4,12 @@ import TestSupport
 import Testing
 import WorkshopAPI
 
-/// The workshop and the participant's folder that release 090f2ce1 wrote.
+/// The workshop and the participant's folder that release 0.4.0 wrote.
 @Suite(.needsSandbox)
 struct ReleasedWorkshopTests {
   private let term: Term
 
-  init() throws { term = Term(in: try ReleasedData.instructorFolder(of: "090f2ce1")) }
+  init() throws { term = Term(in: try ReleasedData.instructorFolder(of: "0.4.0")) }
 
   /// Without 1007, whose missing work becomes 0 at a fixed date.
   private func expectReleasedGrades() throws {
@@ -31,7 +31,7 @@ struct ReleasedWorkshopTests {
 
     let laptop = Term(in: try Scratch.folder())
     try laptop.shell(
-      "tar -xzf '\(ReleasedData.folder.path)/../090f2ce1/student-course.tar.gz' --no-same-owner")
+      "tar -xzf '\(ReleasedData.folder.path)/../0.4.0/student-course.tar.gz' --no-same-owner")
     try laptop.shell("sed -i s/:18706/:\(workshop.client.port)/ .lab/workshop/membership.json")
     let status = try laptop.lab("status")
     #expect(

@@ -15,7 +15,8 @@ struct GradebookSpeedTests {
   /// A term with the 18 deadlines of the released course. Everybody has submitted other code for each, a fifth of it late, and
   /// has two extensions.
   private func term(students count: Int) throws -> Term {
-    let released = try ReleasedData.instructorFolder(of: "800d5aa").appendingPathComponent("course.yaml")
+    let released = try ReleasedData.instructorFolder(of: "0.1.0-800d5aa").appendingPathComponent(
+      "course.yaml")
     let settings = try String(contentsOf: released, encoding: .utf8).replacing(
       "free_days: 0", with: "free_days: 3"
     )

@@ -2,7 +2,7 @@ import Foundation
 import TestSupport
 import Testing
 
-/// A course folder that release 330e7f4 wrote.
+/// A course folder that the first release wrote.
 struct ReleasedCourseTests {
   @Test func `The course folder opens, and its failure still replays`() throws {
     let folder = try Scratch.folder()

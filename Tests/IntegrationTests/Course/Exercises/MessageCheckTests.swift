@@ -170,7 +170,7 @@ struct MessageCheckTests {
 
   @Test func `Snapshots need no numbering of their own on FIFO links`() throws {
     let author = try NewExercise()
-    let release = ReleasedData.folder.deletingLastPathComponent().path + "/8770ffcc"
+    let release = ReleasedData.folder.deletingLastPathComponent().path + "/0.5.0"
     try author.run(
       """
       cp -R '\(release)/own-exercises/exercises/snapshots' exercises && cd exercises/snapshots
