@@ -114,10 +114,10 @@ struct PythonStudentTests {
     // lab would restore a file of another size.
     try Data(count: Data(contentsOf: engine).count).write(to: engine, options: .atomic)
     let test = try course.lab("test", "0A").output
-    #expect(test.contains(/(?s)could not start:.*libLabKit.so.*lab doctor/), "\(test)")
+    #expect(test.contains(/(?s)could not start:.*ELF.*lab doctor/), "\(test)")
     #expect(try course.lab("next").output.contains("lab doctor"))
     let doctor = try course.lab("doctor")
-    #expect(doctor.status == 1 && doctor.output.contains(/(?s)✘ engine.*libLabKit.so/), "\(doctor.output)")
+    #expect(doctor.status == 1 && doctor.output.contains(/(?s)✘ engine.*ELF/), "\(doctor.output)")
   }
 
   @Test func `Only a syntax error that depends on the version names the interpreter`() throws {
