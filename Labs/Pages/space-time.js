@@ -174,6 +174,8 @@ function layOut() {
       if (row > 0 && event.timeMicroseconds - time > longWait) y += 20;
       rowY[row] = y;
       y += summaries[event.id] ? 40 : 27;
+      // The violation's caption has a row of its own.
+      if (event.id === violation.event) y += 32;
     }
     time = event.timeMicroseconds;
   }
@@ -534,7 +536,8 @@ function drawMessages() {
         || message === state.hoveredMessage;
       const step = Math.max(16, 26 * Math.min(1, state.zoom));
       if (message.fate === "lost") {
-        add(message, "lost", x1, y1, x1 + (x2 - x1) * 0.62, y1 + step * 0.6, false, isFocused);
+        // Its cross is below the event's two lines of text.
+        add(message, "lost", x1, y1, x1 + (x2 - x1) * 0.62, y1 + step, false, isFocused);
       }
       for (const end of message.losses) {
         const y2 = screenY(yOf(end));
