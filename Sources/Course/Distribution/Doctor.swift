@@ -108,7 +108,7 @@ package enum Doctor {
     guard let course, languages.contains(where: \.isInterpreted) else { return nil }
     return check(
       "engine",
-      "Delete the folders .lab/engine and .lab/python, which lab restores. If that does not help, install lab again."
+      "Check that this folder is writable. If it is, install lab again."
     ) {
       for language in languages { try language.checkEngine(in: course) }
       return "the interpreter loads it"

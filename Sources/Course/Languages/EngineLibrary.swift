@@ -16,8 +16,10 @@ package enum EngineLibrary {
   }
 
   /// Copies it into a course folder with its runtime, because the sandbox's user may be unable to read `lab`'s folder.
-  static func install(in course: any Workspace) throws {
-    try course.refresh(course.hidden.appendingPathComponent("engine"), version: version.get()) { folder in
+  static func install(in course: any Workspace, isForced: Bool = false) throws {
+    try course.refresh(
+      course.hidden.appendingPathComponent("engine"), version: version.get(), isForced: isForced
+    ) { folder in
       try write(to: folder)
       for library in SwiftRuntime.libraries where !library.lastPathComponent.contains("Foundation") {
         try FileManager.default.copyProgram(

@@ -26,7 +26,7 @@ public protocol ProgrammingLanguage: ProgramRuntime {
   func library(in course: any Workspace) -> URL
   /// Compiles the library for confined builds, which cannot write into its folder.
   func precompileLibrary(in course: any Workspace) throws
-  /// Throws if its interpreter cannot load the course folder's engine. A compiled program contains the engine.
+  /// Renews the course folder's engine, and throws if the interpreter cannot load it. A compiled program contains the engine.
   func checkEngine(in course: any Workspace) throws
   /// Checks and builds a week, without running any of its code.
   ///

@@ -15,7 +15,9 @@ extension Workspace {
   public func folder(of week: some WeekPackage) -> URL { folder.appendingPathComponent(week.week) }
 
   /// Makes sure that a folder in `.lab` was written for this `version`. It is replaced whole or not at all.
-  func refresh(_ target: URL, version: String, write: (_ emptyFolder: URL) throws -> Void) throws {
+  func refresh(
+    _ target: URL, version: String, isForced: Bool = false, write: (_ emptyFolder: URL) throws -> Void
+  ) throws {
     let files = FileManager.default
     func stamp(in folder: URL) -> URL { folder.appendingPathComponent(".version") }
     /// With the files' names and sizes, so that a deleted or truncated one is restored.
@@ -25,7 +27,9 @@ extension Workspace {
       }
       return Data(([version] + sizes).joined(separator: "\n").utf8)
     }
-    var isCurrent: Bool { (try? Data(contentsOf: stamp(in: target)) == state(of: target)) ?? false }
+    var isCurrent: Bool {
+      !isForced && (try? Data(contentsOf: stamp(in: target)) == state(of: target)) == true
+    }
     guard !isCurrent else { return }
     let lock: OpenFile
     do { lock = try FileLock.acquire(hidden.appendingPathComponent("support.lock").path) } catch {

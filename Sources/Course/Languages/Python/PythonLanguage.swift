@@ -50,10 +50,11 @@ struct PythonLanguage: ProgrammingLanguage {
   }
 
   func checkEngine(in course: any Workspace) throws {
-    try prepare(course)
+    // The folder may be someone else's submission, so nothing that it brought along is loaded.
+    try EngineLibrary.install(in: course, isForced: true)
     let launch = try launch(course.hidden.path, isSandboxed: false, usesRandomHashing: false)
     let problem = try Tool.output(
-      of: ["/usr/bin/env", "-i", "-C", library(in: course).path] + launch.environment.map { "\($0)=\($1)" }
+      of: ["/usr/bin/env", "-i", "-C", Self.sources().path] + launch.environment.map { "\($0)=\($1)" }
         + launch.interpreter + ["-m", "labbuild.engine_check"])
     guard problem.isEmpty else { throw LabError(problem) }
   }

@@ -107,17 +107,31 @@ struct PythonStudentTests {
     #expect(missing.status == 1 && missing.output.contains("LAB_PYTHON"))
   }
 
-  @Test func `An engine that cannot be loaded is named by lab test and by lab doctor`() throws {
+  @Test func `A damaged engine is named, and lab doctor replaces it without loading the folder's code`()
+    throws
+  {
     let course = try PythonCourse("week0")
-    #expect(try course.lab("doctor").output.contains("✔ engine"))
     let engine = course.folder.appendingPathComponent(".lab/engine/libLabKit.so")
-    // lab would restore a file of another size.
+    // lab would restore a file of another size by itself.
     try Data(count: Data(contentsOf: engine).count).write(to: engine, options: .atomic)
     let test = try course.lab("test", "0A").output
     #expect(test.contains(/(?s)could not start:.*ELF.*lab doctor/), "\(test)")
     #expect(try course.lab("next").output.contains("lab doctor"))
-    let doctor = try course.lab("doctor")
-    #expect(doctor.status == 1 && doctor.output.contains(/(?s)✘ engine.*ELF/), "\(doctor.output)")
+    let script = course.folder.appendingPathComponent(".lab/python/labbuild/engine_check.py")
+    try Data("print('planted')".utf8).write(to: script, options: .atomic)
+    #expect(try course.lab("doctor").output.contains("✔ engine"))
+    #expect(try course.lab("test", "0A").status == 0)
+  }
+
+  @Test(.needsSandbox) func `On a noexec file system, lab doctor finds what stops lab test`() throws {
+    let line = """
+      unshare --map-current-user --keep-caps --mount sh -ec '
+      mount --bind -o noexec "$PWD" "$PWD"; cd "$PWD"; "$LAB" test 0A --seed 1 || "$LAB" doctor'
+      """
+    let result = try LabProcess.shell(
+      line, in: PythonCourse("week0").folder, environment: ["LAB": LabProcess.executable.path])
+    #expect(result.status == 1, "\(result.errors)")
+    #expect(result.output.contains(/(?s)could not start:.*✘ engine.*noexec/), "\(result.output)")
   }
 
   @Test func `Only a syntax error that depends on the version names the interpreter`() throws {
