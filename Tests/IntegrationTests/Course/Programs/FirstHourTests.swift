@@ -131,7 +131,7 @@ struct VisibleTestsTests {
       name: "byzantine", tests: 4, filter: "allDeliverOrNoneDoes",
       missing: "receive(_:from:_:), Agreement/ReliableBroadcast.swift:"),
     Week(name: "week1", tests: 23, filter: "Stage1A", missing: "start(from:_:), Raft/Raft.swift:"),
-    Week(name: "week2", tests: 35, filter: "lamport", missing: "tick(), Store/LamportClock.swift:"),
+    Week(name: "week2", tests: 36, filter: "lamport", missing: "tick(), Store/LamportClock.swift:"),
     Week(
       name: "week3", tests: 82, filter: "OrderFirstSteps",
       missing: "start(from:_:), Events/OrderService.swift:"),
