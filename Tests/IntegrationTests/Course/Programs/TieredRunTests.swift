@@ -128,6 +128,6 @@ struct TieredRunTests {
     #expect(
       results.map(\.outcome) == (hasFailure ? [.skipped, .failed, .passed] : [.passed, .passed, .passed]))
     #expect(results.map(\.isPostponed) == [hasFailure, false, false])
-    #expect(log.entries.withLock { $0.count { $0 == "0.old" } } == (hasFailure ? 4 : 20))
+    #expect(log.entries.withLock { $0.count { $0 == "0.old" } } == (hasFailure ? 3 : 20))
   }
 }
