@@ -17,7 +17,7 @@ let optimisedInDebug: [SwiftSetting] = [
     .when(configuration: .debug))
 ]
 
-// For the modules that handle every event or state in `lab bench`. There, run-time exclusivity checks took 23 % (Runner) and 6 %
+// For the modules that handle every event or state in `labdev bench`. There, run-time exclusivity checks took 23 % (Runner) and 6 %
 // (Week1) of lab's processor time, and in the other weeks under 1 % each. Debug builds keep the checks.
 let uncheckedExclusivity: [SwiftSetting] = [
   .unsafeFlags(["-enforce-exclusivity=unchecked"], .when(configuration: .release))
@@ -186,9 +186,9 @@ let course: [Target] = [
   module(
     "Course/Verification",
     [
-      "Builds", "Checkers", "CourseFolder", "Curriculum", "Diagnosis", "LabKit", "Languages", "Localization",
-      "ModelChecker", "Platform", "ProgressDatabase", "Projects", "Runner", "SharedRecords", "Shrinking",
-      "Stories", "StudentCommands", "Submissions", "TerminalOutput", "TestReports", "WeekDiagrams",
+      "Builds", "Checkers", "CourseFolder", "Curriculum", "LabKit", "Languages", "Localization", "Platform",
+      "ProgressDatabase", "Projects", "Runner", "SharedRecords", "StudentCommands", "Submissions",
+      "TerminalOutput", "TestReports",
     ], settings: unoptimised),
   module(
     "Course/Distribution",
@@ -350,10 +350,10 @@ let testTargets: [Target] = [
   tests(
     "Grading/GradingTests",
     [
-      "Builds", "CZlib", "Checkers", "CourseFolder", "Curriculum", "Decisions", "Diagnosis", "Exports",
+      "Builds", "CZlib", "Checkers", "CourseFolder", "Curriculum", "Decisions", "Exports",
       "GRDB", "GradePolicy", "GradebookDatabase", "Grader", "Intake", "Languages", "Localization", "Platform",
       "ProgressDatabase", "Rosters", "Runner", "SQLiteSupport", "Settings", "SharedRecords", "Submissions",
-      "TestSupport", "Verification", "WeekDiagrams", "Weeks",
+      "TestSupport", "Verification", "Weeks",
     ]),
   tests(
     "Live/ClusterTests",
@@ -369,6 +369,13 @@ let testTargets: [Target] = [
     ]),
   tests("Support/SupportTests", ["Localization", "Platform", "Runner", "TerminalOutput", "TestReports"]),
   tests("ArchitectureTests", ["Curriculum", "Localization", "Platform", "TestSupport", "Weeks"]),
+  tests(
+    "LabDevTests",
+    [
+      "ArgumentParser", "Curriculum", "Diagnosis", "Localization", "TestSupport", "Verification",
+      "WeekDiagrams",
+      "Weeks", "labdev",
+    ]),
   // The executable itself, from the outside.
   tests(
     "LabTests",
@@ -392,6 +399,7 @@ let integrationTests: Target = tests(
     "Shrinking",
     "Stories", "StudentCommands", "Submissions", "TerminalOutput", "TestReports", "TestSupport",
     "Verification", "WeekDiagrams", "Weeks", "WorkshopAPI", "WorkshopClient", "WorkshopServer", "lab",
+    "labdev",
   ], exclude: ["Hostile/Nodes", "Hostile/Submissions"])
 
 // SwiftPM compiles all test targets together, so `Tests/run` sets this variable to leave out the one that it does not run.
@@ -400,7 +408,7 @@ let systemTargets: [Target] =
 
 let package = Package(
   name: "distributed-lab",
-  products: [.executable(name: "lab", targets: ["lab"])],
+  products: [.executable(name: "lab", targets: ["lab"]), .executable(name: "labdev", targets: ["labdev"])],
   dependencies: [
     .package(url: "https://github.com/apple/swift-argument-parser", from: "1.5.0"),
     .package(url: "https://github.com/groue/GRDB.swift", from: "7.0.0"),
@@ -419,6 +427,16 @@ let package = Package(
         "ProgressDatabase", "Projects", "Rosters", "Runner", "SQLiteSupport", "Settings", "SharedRecords",
         "Shrinking", "Stories", "StudentCommands", "Submissions", "TerminalOutput", "TestReports",
         "Verification", "WeekDiagrams", "Weeks", "WorkshopAPI", "WorkshopClient", "WorkshopServer",
+      ], settings: unoptimised),
+    // The maintainers' tools, which are neither installed nor packaged.
+    program(
+      "labdev",
+      [
+        "ArgumentParser", "Builds", "Checkers", "CourseFolder", "Curriculum", "Diagnosis", "LabKit",
+        "Languages",
+        "Localization", "ModelChecker", "Platform", "Projects", "Runner", "Shrinking", "Stories",
+        "StudentCommands",
+        "TerminalOutput", "TestReports", "Verification", "WeekDiagrams", "Weeks",
       ], settings: unoptimised),
     weekRegistry,
   ] + [simulation, explanation, weeks, course, grading, live, workshop, support, labs, testTargets].joined()

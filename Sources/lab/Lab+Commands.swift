@@ -33,7 +33,7 @@ extension Lab {
         DiagnoseCommand.self,
         RerunCommand.self,
       ]),
-    CommandGroup(name: "Course author", subcommands: [VerifyCommand.self, BenchCommand.self]),
+    CommandGroup(name: "Course author", subcommands: [VerifyCommand.self]),
   ]
 
   fileprivate static let setupCommands: CommandGroup = CommandGroup(

@@ -11,7 +11,7 @@ struct LayerTests {
     #expect(weekTypes.contains("RaftStatus"))
     let engine = labKit.filter { !$0.path.contains("/Weeks/") }
     let generic = try Module.all.get().filter {
-      $0.group != nil && $0.name != "lab" && !$0.path.hasPrefix("Sources/Weeks")
+      $0.group != nil && !["lab", "labdev"].contains($0.name) && !$0.path.hasPrefix("Sources/Weeks")
     }
     for files in try generic.map({ try $0.files() }) + [SourceFile.all(in: "Labs/Pages"), engine] {
       for file in files {

@@ -7,13 +7,9 @@ struct VerifyUsageTests {
     "a choice that would be passed over, or that leaves nothing to run, is refused",
     arguments: [
       ("--soak --only 1C", "To select stages, use --scenarios"),
-      ("--program a", "--program needs --digests"), ("--digests --mutants", "cannot be combined"),
-      ("--digests --program nothing", "nothing is not an executable file"),
-      ("--design etdc", "It has: reference, etcd"), ("--mistakes", "needs --mutants"),
-      ("--pictures --design etcd", "only the reference solution"),
+      ("--design etdc", "It has: reference, etcd"), ("--mutants --apart", "--apart needs --soak"),
       ("--shard 1/2", "add --mutants, --variants, --shortcuts or --steps"),
       ("--shortcuts --scenarios 1C", "needs --mutants"),
-      ("--smaller-runs --signatures --scenarios 1C", "needs --mutants"),
       ("--soak --scenarios 1C.chrun", "Did you mean 1C.churn?"),
       ("--soak --variants --only reads-at --scenarios 1A", "none of these variants covers 1A"),
     ])

@@ -5,14 +5,14 @@ import Foundation
 
 /// Works through patches of the solution side by side, each worker in a course folder of its own: a build keeps one processor
 /// busy, and there are more.
-enum PatchBench {
+package enum PatchBench {
   private static let workers = min(4, ProcessInfo.processInfo.activeProcessorCount)
 
   /// Calls `work` for each patch with a course that it has been applied to, and `tell` with what came of it, in the order of
   /// the patches, as soon as those before are done.
   ///
   /// - Throws: the error of the first patch whose work threw one. No patch is begun after that.
-  static func forEach<Result: Sendable>(
+  package static func forEach<Result: Sendable>(
     _ patches: [URL], of suite: Suite,
     _ work: @escaping @Sendable (_ patch: URL, _ course: Course) throws -> Result,
     tell: (_ patch: URL, _ result: Result) -> Void
@@ -21,7 +21,7 @@ enum PatchBench {
   }
 
   /// The same for programs of any design.
-  static func forEach<Result: Sendable>(
+  package static func forEach<Result: Sendable>(
     _ programs: [CourseProgram], of suite: Suite,
     _ work: @escaping @Sendable (CourseProgram, Course) throws -> Result,
     tell: (CourseProgram, Result) throws -> Void

@@ -9,17 +9,24 @@ import Runner
 import TerminalOutput
 
 extension Verifier {
+  /// A mutant's first failing scenario with one base seed, and the time from the first scenario on.
+  package typealias Catch = (result: ScenarioResult, wallMilliseconds: Int, base: UInt64)
+
   /// Runs each planted bug as a student's `lab test` would, and prints what caught it, after how many seeds and seconds. A
   /// bug of one stage alone, as its patch may say, is left to that stage.
-  package func verifyMutants(_ suite: Suite, _ base: UInt64) throws {
+  ///
+  /// - Parameters:
+  ///   - runs: The number of base seeds that must each catch a mutant.
+  ///   - audit: Returns further problems with a mutant, while its program is built. Workers call it concurrently.
+  package func verifyMutants(
+    _ mutants: [CourseProgram], of suite: Suite, _ base: UInt64, runs: Int = 1,
+    audit: @escaping @Sendable (CourseProgram, [Catch], SuiteRunner) throws -> [String] = { _, _, _ in [] }
+  ) throws {
     var survivors = 0
-    var stalePictures = 0
     var unlisted: Set<String> = []
-    var staleWitnesses: [String] = []
-    var table = try RequirementWitnesses(of: suite, in: SolutionCourse.repository())
+    var problems: [String] = []
     var warnings: [String] = []
-    let witnesses = table.witnesses.values
-    let mutants = try mutants(of: suite).filter { try !scenarios(for: $0.patch, suite).isEmpty }
+    let mutants = try mutants.filter { try !scenarios(for: $0.patch, suite).isEmpty }
     guard !mutants.isEmpty else {
       throw UsageError("none of these mutants is for \(scenarioNames.joined(separator: " "))")
     }
@@ -41,26 +48,16 @@ extension Verifier {
           scenarios, of: suite, SuiteRunner(program: program, baseSeed: SuiteRunner.seed(run, base: base)))
       }
       let runner = SuiteRunner(program: program, baseSeed: base)
-      let keepsPicture = try !mutant.design.isReference || self.keepsPicture(patch, suite, runner)
-      let stale = witnesses.filter { $0.mutant == mutant.name && !$0.holds(with: runner) }.map(\.requirement)
       let evidence = catches.first.flatMap { first in
         suite.exercise.map { _ in
           MutantEvidence(after: first.result, in: scenarios, runner.seeded(first.base))
         }
       }
-      return (catches: catches, keepsPicture: keepsPicture, stale: stale, evidence: evidence)
+      return (catches: catches, problems: try audit(mutant, catches, runner), evidence: evidence)
     } tell: { mutant, found in
       warnings += found.evidence?.warnings(about: mutant.name) ?? []
-      if write {
-        for id in found.stale { table.witnesses[id] = nil }
-        let new = found.catches.compactMap { $0.result.witness(mutant, base: $0.base) }
-        table.witnesses.merge(new.map { ($0.requirement, $0) }) { old, _ in old }
-        try table.write()
-      } else {
-        staleWitnesses += found.stale
-      }
+      problems += found.problems
       if found.catches.count < runs { survivors += 1 }
-      if !found.keepsPicture { stalePictures += 1 }
       let cited = found.catches.compactMap(\.result.requirement)
       unlisted.formUnion(Set(cited.map(\.id)).subtracting(suite.requirements.map(\.id)))
       let broken = found.catches.first.map { $0.result.requirement?.title ?? $0.result.outcome.words }
@@ -73,13 +70,7 @@ extension Verifier {
       ]
       Screen.say(
         verbatim: columns.map { Screen.pad(verbatim: $0, $1) }.joined(separator: " ") + " "
-          + (broken?.english ?? "")
-          + (found.keepsPicture ? "" : "   ITS DIAGRAM IS OUT OF DATE"))
-    }
-    if stalePictures > 0 {
-      Screen.say(
-        "\n\(stalePictures) diagrams are out of date. Update them with: lab verify \(suite.week) "
-          + "--pictures --write")
+          + (broken?.english ?? ""))
     }
     for warning in warnings { Screen.warn(Text(verbatim: warning)) }
     let scope = scenarioNames.isEmpty ? "" : " in \(scenarioNames.joined(separator: " "))"
@@ -87,10 +78,8 @@ extension Verifier {
     for id in unlisted.sorted() {
       Screen.say("✘ a violation cites \(id), which is not among the requirements of \(suite.week)'s suite")
     }
-    for id in staleWitnesses.sorted() {
-      Screen.say("✘ the run in requirements.tsv no longer breaks \(id). Run this command again with --write")
-    }
-    if survivors + stalePictures + unlisted.count + staleWitnesses.count > 0 { throw VerificationFailure() }
+    for problem in problems { Screen.say(verbatim: "✘ " + problem) }
+    if survivors + unlisted.count + problems.count > 0 { throw VerificationFailure() }
   }
 
   /// The scenario that is expected to find the bug comes first: whatever `lab test` would say before, it would come to that
@@ -105,12 +94,10 @@ extension Verifier {
     return first + scenarios.filter { $0.id != expected }
   }
 
-  /// The first scenario that fails, and the time from the first scenario on.
+  /// The first scenario that fails.
   ///
   /// - Throws: A `LabError` if the suite could not judge: that catches nobody.
-  func firstCatch(_ scenarios: [Scenario], of suite: Suite, _ runner: SuiteRunner) throws -> (
-    result: ScenarioResult, wallMilliseconds: Int, base: UInt64
-  )? {
+  package func firstCatch(_ scenarios: [Scenario], of suite: Suite, _ runner: SuiteRunner) throws -> Catch? {
     var session = SuiteSession(
       suite: suite, runner: runner, only: scenarios.map(\.id), seeds: seeds, runsAll: true)
     session.endsAfter = { $0.outcome != .passed && $0.outcome != .notExercised }

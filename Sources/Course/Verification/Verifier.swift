@@ -11,17 +11,14 @@ import TestReports
 /// Checks the course itself: solutions and variants must pass, and mutants must be caught.
 ///
 /// Each check prints what it finds. The properties are `lab verify`'s options of the same names.
-package struct Verifier {
+package struct Verifier: Sendable {
   package var variants = false
-  package var write = false
-  package var runs = 1
   package var seeds: Int?
   package var only: String?
   package var scenarioNames: [String] = []
   package var shard: Shard?
   package var apart = false
   package var design: String?
-  package var mistakes: Bool = false
 
   /// Creates a verifier with the default options.
   package init() {}
@@ -68,10 +65,7 @@ package struct Verifier {
       points(isBonus: false), of: maxPoints(isBonus: false), bonus: points(isBonus: true),
       of: maxPoints(isBonus: true))
     if showsCoverage {
-      // Gaps belong to the scenarios, and only the standard language has all mutants.
-      let standard = suite.written(in: ProgrammingLanguages.standard)
-      let gaps = only.isEmpty ? try GapReport(standard, in: SolutionCourse.repository()).lines : []
-      let lines = CoverageReport(suite, results.flatMap(\.scenarios)).lines + gaps
+      let lines = CoverageReport(suite, results.flatMap(\.scenarios)).lines
       Screen.say(verbatim: "\n" + lines.joined(separator: "\n"))
     }
     Screen.say("\n\(sum) in \(Screen.seconds(wall))")
@@ -102,7 +96,7 @@ package struct Verifier {
   }
 
   /// To optimise takes longer than a few seeds do without it.
-  var configuration: WeekBuild.Configuration { seeds.map { $0 <= 20 } ?? false ? .debug : .release }
+  package var configuration: WeekBuild.Configuration { seeds.map { $0 <= 20 } ?? false ? .debug : .release }
 
   package func verifyVariants(_ suite: Suite, _ base: UInt64) throws {
     var rejected = 0
@@ -128,4 +122,7 @@ package struct Verifier {
 }
 
 /// A check did not pass, and has printed why.
-package struct VerificationFailure: Error {}
+package struct VerificationFailure: Error {
+  /// Creates the error.
+  package init() {}
+}

@@ -40,8 +40,7 @@ struct DiagnoseCommand: ParsableCommand {
     let bugs = try PlantedBugs(in: patches)
     guard !bugs.bugs.isEmpty else {
       throw UsageError(
-        "the mutants of \(suite.week) have no failure signatures yet. Record them with: lab verify "
-          + "\(suite.week) --signatures --write"
+        "the mutants of \(suite.week) have no failure signatures yet. To record them, see: lab read contributing"
       )
     }
     let isFiles = FileManager.default.fileExists(atPath: submission)
@@ -71,8 +70,8 @@ struct DiagnoseCommand: ParsableCommand {
     let missing = try bugs.missing(of: all.map(patches.appendingPathComponent)).count
     guard missing > 0 else { return }
     Screen.note(
-      "\(missing) mutants were skipped because they have no failure signature. Record them with: "
-        + "lab verify \(suite.week) --signatures --write")
+      "\(missing) mutants were skipped because they have no failure signature. To record them, see: "
+        + "lab read contributing")
   }
 
   private static func lines(_ likeness: PlantedBugs.Likeness) -> String {

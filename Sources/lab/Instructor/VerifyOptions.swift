@@ -1,4 +1,5 @@
 import ArgumentParser
+import Runner
 
 /// The options of `lab verify` that choose one check instead of the usual ones.
 struct VerifyChecks: ParsableArguments {
@@ -33,7 +34,14 @@ struct VerifySelection: ParsableArguments {
   ) var scenarioNames: [String] = []
   @Option(help: "Only the patches whose names contain this text, or one of several with commas between.")
   var only: String?
+  @Option(
+    help: ArgumentHelp("Only this design: reference, or the name of another solution.", valueName: "name"))
+  var design: String?
+  @Option(help: ArgumentHelp("Only one shard of the patches: 3/4 is the third of four.", valueName: "part"))
+  var shard: Shard?
   @Option(help: "The number of seeds per scenario. Slow scenarios run fewer.") var seeds: Int?
   @Flag(help: "With --steps: run only a few seeds of the checks that should pass.") var quick: Bool = false
   @Option(help: "The base seed, in hexadecimal.") var seed: String?
 }
+
+extension Shard: ExpressibleByArgument {}

@@ -1,6 +1,6 @@
 import LabKit
 
-/// The solution's Raft as a project's node, for `lab bench`. The leader proposes 20 commands per second to itself.
+/// The solution's Raft as a project's node, for `labdev bench`. The leader proposes 20 commands per second to itself.
 struct RaftServer: ProjectNode {
   struct Request: ProjectValue {}
   typealias Reply = Request

@@ -20,6 +20,9 @@ package struct LabProcess {
   package static let executable = URL(fileURLWithPath: "/proc/self/exe").resolvingSymlinksInPath()
     .deletingLastPathComponent().appendingPathComponent("lab")
 
+  /// The maintainers' executable, which was built with it.
+  package static let labdev = executable.deletingLastPathComponent().appendingPathComponent("labdev")
+
   /// The command that runs pytest, which `Tests/run` installs.
   package static let pytest: String =
     repository.path + "/.build/python-tools/bin/pytest -q -p no:cacheprovider"
@@ -29,6 +32,9 @@ package struct LabProcess {
 
   /// The environment of a test whose subject is the build: it compiles even a program that another test has compiled.
   package static let withoutProgramCache: [String: String] = ["LAB_PROGRAM_CACHE": ""]
+
+  /// Begins a shell command that packs an archive whose size does not matter. Packing then takes half as long.
+  package static let withFastCompression: String = "GZIP=-1 "
 
   private let process = Process()
   private let folder = FileManager.default.temporaryDirectory.appendingPathComponent("lab-said-\(UUID())")
@@ -98,6 +104,12 @@ package struct LabProcess {
     _ arguments: String..., in directory: URL, environment: [String: String] = [:]
   ) throws -> Result {
     try LabProcess(arguments, in: directory, environment: environment).wait()
+  }
+
+  /// Runs `labdev` to its end. Spaces separate the arguments.
+  package static func runLabdev(_ arguments: String) throws -> Result {
+    try LabProcess(arguments.split(separator: " ").map(String.init), in: repository, executable: labdev)
+      .wait()
   }
 
   /// Runs a shell line to its end.

@@ -7,6 +7,9 @@ package enum Manual {
   /// The name under which `lab read` shows the table of pages, which is `README.md`.
   package static let index = "manual"
 
+  /// The pages that are in no folder, by their names.
+  private static let topPages: [String: String] = [index: "README", "changelog": "CHANGELOG"]
+
   /// The page that `lab read api` shows in a unit without an API page of its own.
   package static let nodeAPI: String = "node-api"
 
@@ -28,16 +31,16 @@ package enum Manual {
   /// Where the screenshots are.
   package static func images() throws -> URL { try folder().appendingPathComponent(imageFolder) }
 
-  /// The English pages except the index, each with its folder.
+  /// The other English pages, each with its folder.
   private static let contents: [(page: String, folder: String)] = ((try? SourceFiles.all(in: folder())) ?? [])
     .compactMap { $0.wholeMatch(of: /(\w+)\/([a-z-]+)\.md/) }.map { (String($0.2), String($0.1)) }
 
   /// The names of the pages.
-  package static var pages: [String] { contents.map(\.page).sorted() + [index] }
+  package static var pages: [String] { contents.map(\.page).sorted() + topPages.keys.sorted() }
 
   /// A page's path in the manual, without its language and extension: "Student/install".
   package static func path(of page: String) -> String? {
-    page == index ? "README" : contents.first { $0.page == page }.map { "\($0.folder)/\(page)" }
+    topPages[page] ?? contents.first { $0.page == page }.map { "\($0.folder)/\(page)" }
   }
 
   /// A page as Markdown; nil if there is no such page. A page that has no translation is in English.
@@ -50,6 +53,7 @@ package enum Manual {
     let files = [language, .english].map { folder.appendingPathComponent($0.fileName(path)) }
     let text = files.lazy.compactMap { try? String(contentsOf: $0, encoding: .utf8) }.first?
       .replacing("](../", with: "](")
+      .replacing("](CHANGELOG.md", with: "](changelog.md")
       .replacing(/\]\(\w+\/([a-z.-]+\.md)/) { "](\($0.1)" }
     return pagesWithCode.contains(page) ? text.map(PageRenderer(programmingLanguage).render) : text
   }

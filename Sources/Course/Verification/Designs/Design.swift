@@ -16,9 +16,11 @@ package struct Design: Sendable, Hashable {
   /// The folder of its patches and tables.
   package let mutantFolder: URL
 
-  var isReference: Bool { name == Self.referenceName }
+  /// Whether it is the solution in `Solutions`.
+  package var isReference: Bool { name == Self.referenceName }
 
-  static func reference(of suite: Suite, in repository: URL) -> Design {
+  /// The solution in `Solutions`.
+  package static func reference(of suite: Suite, in repository: URL) -> Design {
     Design(
       name: referenceName, folder: suite.solutionFolder(in: repository),
       mutantFolder: folder("Mutants", of: suite, in: repository))
@@ -58,9 +60,16 @@ package struct Design: Sendable, Hashable {
 
 /// A program that `lab verify` runs: a design, with or without a patch.
 package struct CourseProgram: Sendable, Hashable {
-  let design: Design
+  /// The solution that it is made from.
+  package let design: Design
   /// Makes it a mutant, a variant or a shortcut.
   package var patch: URL?
+
+  /// Creates a program.
+  package init(design: Design, patch: URL? = nil) {
+    self.design = design
+    self.patch = patch
+  }
 
   /// "pre-vote" for a patch of the reference solution, "etcd" for another design, and "etcd/no-vote" for a patch of that.
   package var name: String {
@@ -68,7 +77,8 @@ package struct CourseProgram: Sendable, Hashable {
     return design.isReference ? own : "\(design.name)/\(own)"
   }
 
-  func course(of suite: Suite, worker: Int = 0) throws -> Course {
+  /// A worker's course folder with its sources.
+  package func course(of suite: Suite, worker: Int = 0) throws -> Course {
     try SolutionCourse.make(
       suite, design: design.isReference ? nil : design.folder, patch: patch, worker: worker)
   }

@@ -5,7 +5,7 @@ import Languages
 import Platform
 import Runner
 
-/// The programs that `--design`, `--only`, `--mistakes` and `--shard` select.
+/// The programs that `--design`, `--only` and `--shard` select.
 extension Verifier {
   /// All of a week's designs, or the one that was named.
   package func designs(of suite: Suite) throws -> [Design] {
@@ -18,16 +18,13 @@ extension Verifier {
     return [named]
   }
 
-  func mutants(of suite: Suite) throws -> [CourseProgram] {
-    let all = try designs(of: suite).flatMap { design in
-      guard mistakes else { return design.mutants }
-      return design.mutants.filter(Set(try PlantedMistakes(in: design, of: suite).mutants.values).contains)
-    }
-    return try select(all, named: \.name, kind: "mutant", suite)
+  /// The selected mutants of the selected designs.
+  package func mutants(of suite: Suite) throws -> [CourseProgram] {
+    try select(designs(of: suite).flatMap(\.mutants), named: \.name, kind: "mutant", suite)
   }
 
   /// The correct programs besides the reference solution: its variants, and the other designs.
-  func variants(of suite: Suite, allowingNone: Bool = false) throws -> [CourseProgram] {
+  package func variants(of suite: Suite, allowingNone: Bool = false) throws -> [CourseProgram] {
     let all = try allVariants(of: suite)
     if all.isEmpty, allowingNone { return [] }
     return try select(all, named: \.name, kind: "variant", suite)
@@ -55,7 +52,8 @@ extension Verifier {
     }
   }
 
-  func select<Item>(_ items: [Item], named name: (Item) -> String, kind: String, _ suite: Suite)
+  /// The items that `--only` and `--shard` select. Throws if there are none.
+  package func select<Item>(_ items: [Item], named name: (Item) -> String, kind: String, _ suite: Suite)
     throws -> [Item]
   {
     let parts = only?.split(separator: ",").map { $0.trimmingCharacters(in: .whitespaces) } ?? []

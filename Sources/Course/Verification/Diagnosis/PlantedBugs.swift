@@ -6,7 +6,7 @@ import Foundation
 import LabKit
 import Platform
 
-/// How the planted bugs of a week fail: a file beside their patches, which `lab verify --signatures --write` makes.
+/// How the planted bugs of a week fail: a file beside their patches, which `labdev signatures --write` makes.
 public struct PlantedBugs: Codable, Sendable, Equatable {
   public struct Bug: Codable, Sendable, Equatable {
     /// The patch's name.
@@ -49,8 +49,7 @@ public struct PlantedBugs: Codable, Sendable, Equatable {
     guard let data = try? Data(contentsOf: file) else { return }
     do { self = try JSONDecoder().decode(Self.self, from: data) } catch {
       throw LabError(
-        "\(file.path) is damaged. Remove it, and write it again: "
-          + "lab verify \(folder.lastPathComponent) --signatures --write")
+        "\(file.path) is damaged. Install lab again. In the course's repository, restore the file with git")
     }
   }
 

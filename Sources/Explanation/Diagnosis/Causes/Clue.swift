@@ -1,6 +1,6 @@
 /// A reason to believe that an event is near the cause of a failure.
 ///
-/// `lab verify WEEK --screens` switches each one off in turn. A clue stays only if the screens get worse without it.
+/// `labdev screens` switches each one off in turn. A clue stays only if the screens get worse without it.
 package enum Clue: String, CaseIterable, Sendable {
   case subjectDecision, lastOfKind, repeatedWrite, causalChain, subjectWrite, annotation, subjectMention,
     turningPoint

@@ -28,7 +28,7 @@ public struct BoundedQuantity: Sendable, Equatable {
 }
 
 extension Trial {
-  /// Notes a measurement for `lab verify --margins`, and throws if it is out of bounds.
+  /// Notes a measurement for `labdev margins`, and throws if it is out of bounds.
   public func measure(
     _ quantity: Text, _ value: Int, _ bound: BoundedQuantity.Bound, requirement: Requirement,
     subjects: @autoclosure () -> [Subject] = [], nodes: @autoclosure () -> [NodeID] = []

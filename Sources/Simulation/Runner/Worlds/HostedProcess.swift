@@ -133,7 +133,7 @@ public final class HostedProcess {
   }
 
   /// Processor time that the program has used.
-  var processorSeconds: Double {
+  package var processorSeconds: Double {
     forks ? ProcessorTime.seconds(withChildrenOf: programPID) : ProcessorTime.seconds(of: programPID)
   }
 

@@ -63,9 +63,4 @@ import Weeks
     #expect(try SourceFiles.digest(in: course.week) == own)
     #expect(try status(in: course.folder).weeks == before.weeks && before.weeks != nil)
   }
-
-  @Test func `A design yields three hunts in a stage`() throws {
-    let output = try lab("verify week0 --python --hunts --seed 1", in: LabProcess.repository)
-    #expect(output.contains("✔ reference 0A: 3 hunts"), "\(output)")
-  }
 }

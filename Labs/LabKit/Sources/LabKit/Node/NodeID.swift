@@ -13,7 +13,7 @@ public struct NodeID: Hashable, Comparable, Codable, Sendable, CustomStringConve
   @usableFromInline static let salt = UInt64(truncatingIfNeeded: 0.hashValue)
 
   // What sets and dictionaries ask for. The standard hash withstands keys that an attacker has chosen, which the numbers of
-  // nodes are not, and took 4 % of the engine's time in `lab bench`.
+  // nodes are not, and took 4 % of the engine's time in `labdev bench`.
   @inlinable public func _rawHashValue(seed: Int) -> Int {
     let key = Self.salt &+ UInt64(truncatingIfNeeded: seed)
     return Int(truncatingIfNeeded: Mixing.combine(key, UInt64(truncatingIfNeeded: number)))

@@ -1,7 +1,6 @@
 import ArgumentParser
 import ModelChecker
 import Projects
-import Verification
 import Weeks
 
 struct BenchCommand: ParsableCommand {

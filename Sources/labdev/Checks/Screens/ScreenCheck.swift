@@ -92,7 +92,7 @@ struct ScreenCheck: Sendable {
   }
 }
 
-/// The shrunk run behind a screen, as `lab verify --screens` saves it.
+/// The shrunk run behind a screen, as `labdev screens` saves it.
 struct ScreenFailure: Codable, Sendable {
   let scenario: String
   let seed: UInt64

@@ -5,6 +5,7 @@ import Testing
 import Verification
 import WeekDiagrams
 import Weeks
+import labdev
 
 struct OutdatedPictureTests {
   @Test func `A picture is outdated if only a template differs`() throws {

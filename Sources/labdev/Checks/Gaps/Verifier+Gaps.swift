@@ -5,12 +5,13 @@ import Foundation
 import Languages
 import Runner
 import TerminalOutput
+import Verification
 
 extension Verifier {
   private static let witnessSeeds: Int = 8
 
   /// Lists what no mutant tests. With `write`, first searches the selected mutants for runs that close those gaps.
-  package func verifyGaps(_ suite: Suite, _ base: UInt64) throws {
+  package func verifyGaps(_ suite: Suite, _ base: UInt64, write: Bool) throws {
     if write { try searchWitnesses(suite, base) }
     let report = try GapReport(suite, in: SolutionCourse.repository())
     Screen.say(verbatim: report.lines.joined(separator: "\n"))

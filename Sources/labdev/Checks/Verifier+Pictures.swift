@@ -7,12 +7,13 @@ import Languages
 import Runner
 import Shrinking
 import TerminalOutput
+import Verification
 import WeekDiagrams
 
 extension Verifier {
   /// Runs the failing run behind each mistake of the handouts again, and says whether it still is what is drawn; writes
   /// those that are not if asked to.
-  package func verifyPictures(_ suite: Suite, _ base: UInt64) throws {
+  package func verifyPictures(_ suite: Suite, _ base: UInt64, write: Bool) throws {
     var stale = 0
     for patch in try patches("Mutants", suite) {
       guard let mistake = try UnifiedPatch(file: patch).mistake else { continue }

@@ -4,10 +4,11 @@ import Foundation
 import Languages
 import Runner
 import TerminalOutput
+import Verification
 
 extension Verifier {
   /// Says of which planted bugs it is not known how they fail, which takes no run; finds it out if `write` is set.
-  package func verifySignatures(_ suite: Suite, _ base: UInt64) throws {
+  package func verifySignatures(_ suite: Suite, _ base: UInt64, write: Bool) throws {
     let all = try patches("Mutants", suite)
     let folder = all[0].deletingLastPathComponent()
     var bugs = try PlantedBugs(in: folder)
@@ -15,7 +16,7 @@ extension Verifier {
     guard write, !missing.isEmpty else {
       Screen.say("\(all.count - missing.count) of \(all.count) mutants have a failure signature")
       guard !missing.isEmpty else { return }
-      Screen.say("Record the missing signatures with: lab verify \(suite.week) --signatures --write")
+      Screen.say("Record the missing signatures with: labdev signatures \(suite.week) --write")
       throw VerificationFailure()
     }
     if only == nil && shard == nil { bugs.keep(only: all) }

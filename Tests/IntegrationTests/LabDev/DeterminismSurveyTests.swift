@@ -3,6 +3,7 @@ import Foundation
 import Languages
 import Runner
 import Testing
+import labdev
 
 @Suite("Determinism survey", .serialized, .courseFolder)
 struct DeterminismSurveyTests {

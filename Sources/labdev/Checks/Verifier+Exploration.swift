@@ -8,6 +8,7 @@ import Runner
 import Shrinking
 import StudentCommands
 import TerminalOutput
+import Verification
 
 /// The checks of `lab explore`'s plans.
 extension Verifier {

@@ -4,6 +4,7 @@ import LabKit
 import Platform
 import Runner
 import TerminalOutput
+import Verification
 
 extension Verifier {
   /// An estimate of where an optimised build pays off. Most of the time goes into reading the traces.

@@ -7,6 +7,7 @@ import Runner
 import Shrinking
 import StudentCommands
 import TerminalOutput
+import Verification
 
 extension Verifier {
   /// Prints for how many mutants the failure screen shows the cause, and how that changes without each clue. Fails if correct code fails a shrunk run.

@@ -4,6 +4,7 @@ import Foundation
 import Languages
 import Runner
 import TerminalOutput
+import Verification
 
 extension Verifier {
   /// What one design needed of what a scenario bounds.

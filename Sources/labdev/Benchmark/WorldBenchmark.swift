@@ -1,28 +1,29 @@
 import Foundation
 import LabKit
 import Platform
+import Runner
 
 /// What a scenario's runs cost: in processor time, which other work on the machine disturbs little, and in wall time.
-public struct WorldBenchmark: Sendable {
-  public private(set) var calls = 0
-  public private(set) var virtualMilliseconds = 0
-  public private(set) var persists = 0
-  public private(set) var programProcessorSeconds = 0.0
-  public private(set) var labProcessorSeconds = 0.0
-  public private(set) var wallSeconds = 0.0
-  public private(set) var frames = 0
-  public private(set) var frameBytes = 0
+struct WorldBenchmark: Sendable {
+  private(set) var calls = 0
+  private(set) var virtualMilliseconds = 0
+  private(set) var persists = 0
+  private(set) var programProcessorSeconds = 0.0
+  private(set) var labProcessorSeconds = 0.0
+  private(set) var wallSeconds = 0.0
+  private(set) var frames = 0
+  private(set) var frameBytes = 0
   /// Exchanges with the echo, if there was one.
-  public private(set) var echoes = 0
-  public private(set) var echoSeconds = 0.0
+  private(set) var echoes = 0
+  private(set) var echoSeconds = 0.0
   /// Processor time of both ends of the echo.
-  public private(set) var echoProcessorSeconds = 0.0
+  private(set) var echoProcessorSeconds = 0.0
 
   /// Runs a scenario on seeds 1 to `seeds`, on five nodes, all on one processor. If it `echoes`, each run is followed by as
   /// many exchanges with an echo, of frames of the same mean size.
   ///
   /// - Throws: Whatever the scenario throws.
-  public init(
+  init(
     _ scenario: Scenario, program: String, runtime: any ProgramRuntime, seeds: Int, isApart: Bool,
     echoes: Bool = false
   ) throws {

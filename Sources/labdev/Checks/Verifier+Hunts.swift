@@ -5,6 +5,7 @@ import Languages
 import Runner
 import StudentCommands
 import TerminalOutput
+import Verification
 
 extension Verifier {
   private static let huntsPerStage: Int = 3

@@ -1,34 +1,35 @@
 import Foundation
+import Runner
 
 /// Runs the same seeds over and over, in fresh processes, together and apart, with and without some of the
 /// processor's instructions, and counts how many traces differ.
-public struct DeterminismSurvey: Sendable {
+package struct DeterminismSurvey: Sendable {
   /// A way to run a seed.
-  public struct Way: Sendable, Hashable, CustomStringConvertible {
-    public let isApart: Bool
+  package struct Way: Sendable, Hashable, CustomStringConvertible {
+    package let isApart: Bool
     /// Whether the C library may use fused multiply-add and what comes with it.
-    public let usesEveryInstruction: Bool
+    package let usesEveryInstruction: Bool
 
-    public var description: String {
+    package var description: String {
       (isApart ? "apart" : "together") + (usesEveryInstruction ? "" : ", without FMA and AVX2")
     }
   }
 
   /// What became of the runs in one way.
-  public struct Row: Sendable {
-    public let way: Way
-    public var runs = 0
-    public var calls = 0
+  package struct Row: Sendable {
+    package let way: Way
+    package var runs = 0
+    package var calls = 0
     /// Seeds whose trace differed from that of their first run, with what ran then.
-    public var differing: [(scenario: String, seed: UInt64)] = []
+    package var differing: [(scenario: String, seed: UInt64)] = []
   }
 
   /// What the dynamic loader of this C library is told, to leave out the variants of `libm` and `string` functions
   /// that use these instructions. Names that it does not know it passes over.
-  public static let withoutFusedMultiplyAdd =
+  package static let withoutFusedMultiplyAdd =
     "glibc.cpu.hwcaps=-FMA,-FMA4,-AVX2,-AVX2_Usable,-FMA_Usable,-FMA4_Usable,-AVX512F,-AVX512VL,-AVX512BW,-ERMS"
 
-  public static let ways = [true, false].flatMap { every in
+  package static let ways = [true, false].flatMap { every in
     [false, true].map { Way(isApart: $0, usesEveryInstruction: every) }
   }
 
@@ -36,7 +37,7 @@ public struct DeterminismSurvey: Sendable {
   private let runtime: any ProgramRuntime
   private let baseSeed: UInt64
 
-  public init(program: String, runtime: any ProgramRuntime, baseSeed: UInt64) {
+  package init(program: String, runtime: any ProgramRuntime, baseSeed: UInt64) {
     self.program = program
     self.runtime = runtime
     self.baseSeed = baseSeed
@@ -46,7 +47,7 @@ public struct DeterminismSurvey: Sendable {
   ///
   /// A seed is run in all ways, so that each way is compared with every other. `progress` is told how many runs have
   /// ended.
-  public func rows(
+  package func rows(
     of scenarios: [Scenario], runs: Int, progress: @Sendable @escaping (Int) -> Void = { _ in }
   ) -> [Row] {
     let tally = Tally()

@@ -3,6 +3,7 @@ import CourseFolder
 import Curriculum
 import Foundation
 import Platform
+import Verification
 
 /// Which of a design's mutants makes each common mistake of the handouts, such as `1C.3`.
 ///
@@ -46,5 +47,15 @@ package struct PlantedMistakes {
         throw LabError("\(row.location): there is no \(name).patch in that folder")
       }
     }
+  }
+}
+
+extension Verifier {
+  /// The selected mutants that make one of the handouts' common mistakes.
+  func plantedMistakes(of suite: Suite) throws -> [CourseProgram] {
+    let all = try designs(of: suite).flatMap { design in
+      design.mutants.filter(Set(try PlantedMistakes(in: design, of: suite).mutants.values).contains)
+    }
+    return try select(all, named: \.name, kind: "mutant", suite)
   }
 }

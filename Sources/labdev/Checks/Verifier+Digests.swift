@@ -5,6 +5,7 @@ import Languages
 import Platform
 import Runner
 import TerminalOutput
+import Verification
 
 extension Verifier {
   /// Prints the outcome and the trace digest of each scenario's first seeds, for comparing compilers and processors.

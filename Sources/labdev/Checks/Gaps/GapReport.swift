@@ -1,6 +1,7 @@
 import Checkers
 import Curriculum
 import Foundation
+import Verification
 
 /// What no mutant tests: requirements, and the handouts' mistakes in each design. It needs no run.
 package struct GapReport {

@@ -11,7 +11,7 @@ import TerminalOutput
 
 /// Measures how fast the engine runs a solution, in-process and with a process per node.
 package enum Benchmark {
-  /// Prints the figures of `lab bench`. One run of `load` submits `commands` commands.
+  /// Prints the figures of `labdev bench`. One run of `load` submits `commands` commands.
   package static func run(
     _ load: Scenario, commands: Int, of suite: Suite, project: Suite?, runs: Int, apartRuns: Int
   ) throws {

@@ -5,6 +5,7 @@ import Foundation
 import Platform
 import Runner
 import TerminalOutput
+import Verification
 
 /// For each requirement, a run of a mutant that breaks it, which proves that its check works: a week's `requirements.tsv`.
 package struct RequirementWitnesses: Sendable {

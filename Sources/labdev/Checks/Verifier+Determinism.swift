@@ -4,6 +4,7 @@ import Languages
 import Runner
 import TerminalOutput
 import TestReports
+import Verification
 
 extension Verifier {
   /// Runs the solution's seeds in every way and prints how many traces differ.
