@@ -3,6 +3,7 @@ import CourseFolder
 import Curriculum
 import Foundation
 import Languages
+import Projects
 import TestSupport
 import Testing
 import Verification
@@ -21,9 +22,9 @@ struct PatchTests {
   @Test func `Every mutant, variant and shortcut applies, and names stages and scenarios that exist`() throws
   {
     let tests = repository.appendingPathComponent("Tests")
-    // `ReleasedExerciseTests` verifies the mutants of the released exercises.
+    let otherPatches = ["Explanation/ReportedScreens/", "LabTests/Releases/", "StudentPrograms/"]
     let all = try SourceFiles.all(in: tests).filter {
-      $0.hasSuffix(".patch") && !$0.hasPrefix("LabTests/Releases/") && !$0.hasPrefix("StudentPrograms/")
+      $0.hasSuffix(".patch") && !otherPatches.contains(where: $0.hasPrefix)
     }
     var applied = 0
     for suite in suites {
@@ -58,13 +59,16 @@ struct PatchTests {
 
   @Test func `The sample that every commit verifies has a mutant for each stage`() throws {
     let sample = try String(contentsOfFile: repository.path + "/Tests/Harness/sample.txt", encoding: .utf8)
-    var uncovered = Set(Suites.all.flatMap(\.stages).map(\.id))
-    for suite in suites {
+    var exercises = ExerciseCatalog()
+    exercises.load(nil, access: .run, beside: Suites.all)
+    let units = Suites.all + exercises.suites
+    var uncovered = Set(units.flatMap(\.stages).map(\.id))
+    for suite in units.flatMap({ $0.languages.map($0.written) }) {
       let line = sample.split(separator: "\n").first {
         $0.hasPrefix("\(suite.week) \(suite.language.id) mutants ")
       }
       let mutants = Design.all(of: suite, in: repository).flatMap(\.mutants)
-      for name in try #require(line).split(separator: " ").dropFirst(3) {
+      for name in (line ?? "").split(separator: " ").dropFirst(3) {
         let patch = try #require(mutants.first { $0.name == name }?.patch, "\(name)")
         let scenario = try UnifiedPatch(file: patch).expectedCatcher ?? ""
         uncovered.remove(String(scenario.prefix { $0 != "." }))

@@ -2,13 +2,10 @@ import Foundation
 import TestSupport
 import Testing
 
-private let cases = OutsideFiles("cases/8770ffcc")
-private let drafts = OutsideFiles("releases/8770ffcc/own-exercises/exercises")
-
 /// Failures whose screens hid or misstated the cause. `Tests/Explanation/ReportedScreens/reported.tsv` lists them, with what must be shown.
 ///
+/// In its setup lines, `$P` is the folder of the faulty programs, `$S` is `Solutions`, and `$D` an author's exercise for the unit.
 /// `LAB_WRITE_SCREENS=1` rewrites the snapshots.
-@Suite(.needs(cases), .needs(drafts))
 struct ReportedScreenTests {
   /// One row of the table.
   struct Report: CustomTestStringConvertible {
@@ -19,6 +16,10 @@ struct ReportedScreenTests {
     let setup: String
     let commands: [String]
     let shown: [String]
+
+    var unit: String { String(start.prefix { $0 != " " }) }
+    /// The built-in unit whose check runs it. Only an author has the exercise on snapshots.
+    var builtInUnit: String { unit == "snapshots" ? "gossip" : unit }
   }
 
   private static let folder = LabProcess.repository.appendingPathComponent(
@@ -36,12 +37,18 @@ struct ReportedScreenTests {
     }
   }
 
-  @Test(arguments: try reports())
+  /// Between them, they have an exception, a lost message, a step rule, an author's exercise, and each kind of question.
+  private static let sample: Set = [
+    "second-ack", "sends-once", "shared-list", "old-copy", "no-return", "no-channel-state",
+  ]
+
+  @Test(arguments: Sweep.cases(try reports(), unit: \.builtInUnit) { sample.contains($0.testDescription) })
   func `The screen, or a question about it, shows the cause`(report: Report) throws {
     let course = try Scratch.folder()
-    let unit = String(report.start.prefix { $0 != " " })
+    let unit = report.unit
     let environment = [
-      "C": try cases.location().path, "D": try drafts.location().path + "/" + unit,
+      "P": Self.folder.path + "/Programs",
+      "D": LabProcess.repository.path + "/Tests/LabTests/Releases/0.5.0/own-exercises/exercises/" + unit,
       "S": LabProcess.repository.path + "/Solutions", "COLUMNS": "80",
       "PATH": LabProcess.executable.deletingLastPathComponent().path + ":"
         + (ProcessInfo.processInfo.environment["PATH"] ?? ""),
