@@ -17,6 +17,9 @@ has_steps() { compgen -G "Labs/$1-*/steps.tsv" >/dev/null || [ -f "Labs/exercise
 # Whether a tier of Tests/run has the tests that need the sandbox, a browser, Slurm or a Debian root.
 needs_system() { [[ $1 = system || $1 = all ]]; }
 
+# Names the folder of the outside files if there is one, so that a missing file fails its test instead of skipping it.
+require_outside_files() { [ ! -d ../shared ] || export LAB_SHARED=${LAB_SHARED:-$(realpath ../shared)}; }
+
 remove() { rm -rf "$1" 2>/dev/null || { chmod -R u+rwX "$1" && rm -rf "$1"; }; }
 
 # Makes the folder in which all processes of a run share fixtures and compiled programs, until the script ends.

@@ -3,6 +3,7 @@
 def section($title; lines): [lines] | select(length > 0) | $title, "  " + .[], "";
 def name: .testID | sub("/[^/]*\\.swift:[0-9:]+$"; "");
 def event($kind): map(select(.kind == $kind))[0];
+def processorSeconds: .user + .system;
 def column($width): "\(" " * $width)\(.)"[-$width:];
 
 [inputs | fromjson?] as $records
@@ -25,11 +26,12 @@ def column($width): "\(" " * $width)\(.)"[-$width:];
 | def with($state): map(select(.state == $state));
   section("Slowest tests:";
     with("passed") | map(select(.seconds)) | sort_by(-.seconds)[:10][] | "\(.seconds | round | column(4)) s  \(.name)"),
-  section("Slowest suites:";
+  section("Most expensive suites:";
     "  time  processor  compiled",
-    ($suites | sort_by(-.seconds)[:10][]
-      | "\(.seconds | column(4)) s \(.processorSeconds | column(8)) s \(.compiled | column(9))  \(.name)")),
+    ($suites | sort_by(-processorSeconds)[:10][]
+      | "\(.seconds | round | column(4)) s \(processorSeconds | round | column(8)) s \(.compiled | column(9))  \(.name)")),
   section("Skipped tests:"; with("skipped")[] | "\(.name): \(.reason)"),
   section("Failed tests:"; with("failed")[].name),
+  "Processor time of all suites: \($suites | map(processorSeconds) | add | round) s",
   "Student programs: \($suites | map(.compiled) | add) compiled, \($suites | map(.reused) | add) reused",
   "\(with("passed") | length) passed, \(with("failed") | length) failed, \(with("skipped") | length) skipped"

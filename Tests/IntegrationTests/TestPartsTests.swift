@@ -28,6 +28,21 @@ struct TestPartsTests {
     #expect(try lines(of: "grep ^Tests/run .ci/run") == ["Tests/run", "Tests/run --system"])
   }
 
+  @Test func `The shards of the system tests have each suite once`() throws {
+    let shards = try (1...3).map { try tests(in: "system \($0)/3") }
+    #expect(try shards.joined().sorted() == tests(in: "system").sorted())
+    #expect(shards.map { suites(of: $0).count }.reduce(0, +) == suites(of: Array(shards.joined())).count)
+    #expect(shards.allSatisfy { !$0.isEmpty })
+  }
+
+  @Test func `Each file with a sweep is named after its suite, so that the check of a unit finds it`() throws
+  {
+    let files = try lines(
+      of: "grep -rl 'Sweep\\.[a-z]' Tests/IntegrationTests | xargs basename --suffix .swift")
+    #expect(files.count > 10)
+    #expect(suites(of: try tests(in: "sweeps")) == Set(files.map { "IntegrationTests." + $0 }))
+  }
+
   @Test func `The basic part compiles exactly the targets that it runs`() throws {
     let compiled = try lines(
       of: """

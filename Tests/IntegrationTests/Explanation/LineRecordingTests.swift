@@ -20,7 +20,7 @@ struct LineRecordingTests {
     return suite.written(in: try #require(suite.languages.first { $0.id == "python" }))
   }
 
-  @Test(arguments: Suites.all.map(\.week) + exercises)
+  @Test(arguments: Sweep.units(Suites.all.map(\.week) + exercises, sample: "week1", "gossip"))
   func `Recording the lines of a Python design changes no digest`(unit: String) throws {
     let suite = try suite(named: unit)
     let student = try PythonCourse(unit, isSolved: false)

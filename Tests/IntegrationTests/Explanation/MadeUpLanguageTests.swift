@@ -27,7 +27,13 @@ struct MadeUpLanguageTests {
     #expect(try texts.map { text in try untranslated(text) { text.localized }.count } == [0, 1, 1])
   }
 
-  @Test(arguments: StudentCase.all.filter(\.hasStoredTrace))
+  private static let failures = StudentCase.all.filter(\.hasStoredTrace)
+
+  /// The sample has each week's first failure.
+  @Test(
+    arguments: Sweep.cases(failures, unit: \.program.week) { failure in
+      failures.first { $0.program.week == failure.program.week }?.testDescription == failure.testDescription
+    })
   func `A stored failure's screen and page are translated`(failure: StudentCase) throws {
     let stored = try StoredTrace(contentsOf: failure.file("trace.gz"))
     let story = try failure.story(of: stored.replay(failure), stored.experiments)
@@ -38,7 +44,7 @@ struct MadeUpLanguageTests {
     #expect(Array(lines.prefix(10)) == [])
   }
 
-  @Test(arguments: Suites.all.map(\.week))
+  @Test(arguments: Sweep.units(Suites.all.map(\.week), sample: "week1"))
   func `The diagrams of a week's mistakes are translated`(week: String) throws {
     let suite = try #require(Suites.all.first { $0.week == week })
     for mistake in try suite.stages.flatMap({ try MistakePicture.all(of: $0, in: suite) }) {

@@ -65,7 +65,9 @@ struct StudentCaseTests {
       || ["week2-empty-replica", "week1-deposed-leader-no-timer"].contains($0.name)
   }
 
-  @Test(arguments: liveCases)
+  /// The payload case has a million events.
+  @Test(
+    arguments: Sweep.cases(Array(liveCases), unit: \.program.week) { $0.name != "week2-sends-everything" })
   func `The screen shows the cause`(failure: StudentCase) throws {
     let (comparison, run) = try expectScreen(of: failure, in: course(of: failure.program))
     guard failure.name == "week2-empty-replica" else { return }
@@ -116,7 +118,9 @@ struct StudentCaseTests {
     #expect(output.contains("move src/counting.py into src/raft/"), "\(output)")
   }
 
-  @Test func `An endless loop is shrunk and recorded, and is not called slow`() throws {
+  @Test(Sweep.only(in: "week1")) func `An endless loop is shrunk and recorded, and is not called slow`()
+    throws
+  {
     let student = try course(of: .endlessLoop)
     let runner = SuiteRunner(program: try student.build(), baseSeed: 0x77)
     let result = runner.run(try student.scenario("1B.agree"), seeds: 1)
@@ -133,7 +137,7 @@ struct StudentCaseTests {
     #expect(isCalledEndless && !message.contains("slow"), "\(message)")
   }
 
-  @Test func `A slow ring is named, with its line`() throws {
+  @Test(Sweep.only(in: "week2")) func `A slow ring is named, with its line`() throws {
     let student = try course(of: .slowRing)
     let runner = SuiteRunner(program: try student.build(), baseSeed: 0x41b7_6a3c_76bb_166e)
     let result = runner.run(try student.scenario("2B.join"), seeds: 1)

@@ -44,8 +44,10 @@ struct InterviewTests {
     }
   }
 
-  @Test func `Every answer on ten sheets holds in a new run, and is not on the student's copy`() throws {
-    try submit("week1-raft", as: (1...10).map { "s\($0)" })
+  @Test func `Every answer on a class's sheets holds in a new run, and is not on the student's copy`() throws
+  {
+    let count = Sweep.count(10, in: "week1", sample: 3)
+    try submit("week1-raft", as: (1...count).map { "s\($0)" })
     try shell("echo 'assignments: {hw1: {stages: [1A]}}' > course.yaml")
     try shell(
       "echo '1A.secret: {title: hidden, based_on: 1A.reelect, points: 5, faults: [isolate leader, repair]}' > private-scenarios.yaml"
@@ -61,9 +63,9 @@ struct InterviewTests {
     let sheets = try Candidate.all(in: open.assignment("hw1"), from: open).map {
       try $0.questions(from: open.gradebook)
     }
-    #expect(sheets.count == 10 && Set(sheets.map { $0.map(\.shown) }).count == 10)
+    #expect(sheets.count == count && Set(sheets.map { $0.map(\.shown) }).count == count)
     // A search may use up its tries.
-    #expect(sheets.count { $0.map(\.kind) == [.whichRule, .nextStep, .whereToLook] } >= 5)
+    #expect(sheets.count { $0.map(\.kind) == [.whichRule, .nextStep, .whereToLook] } >= count / 2)
 
     try bench.withProgram(of: sources) { program in
       let original = SuiteRunner(program: program.path, baseSeed: 0)

@@ -220,7 +220,20 @@ struct ClusterCommandTests {
     #expect(second.errors.contains("--port"))
   }
 
-  @Test("the monkey's clients see a leader that answers reads without asking whether it still leads")
+  @Test func `lab chaos reports a leader whose reads see no write`() throws {
+    let course = try PythonCourse("week1")
+    try course.insert(
+      "return context.reply(StateMachine().store.apply(request.operation), token)",
+      before: "self.read(request.operation", in: "src/raft/keyvalue_server.py")
+    let result = try course.lab(
+      "chaos", "week1", "--port", "\(Ports.reserve())", "--duration", "3s", "--interval", "2s", "--clients",
+      "2")
+    #expect(result.status == 1 && result.output.contains("Linearizability: "), "\(result.screen)")
+  }
+
+  @Test(
+    "the monkey's clients see a leader that answers reads without asking whether it still leads",
+    Sweep.only(in: "week1"))
   func staleReads() throws {
     let course = try PreparedCourse.copy(.staleReads)
     // In real time no run is like another: five of six show the bug.

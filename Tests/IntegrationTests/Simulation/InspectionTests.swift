@@ -48,7 +48,7 @@ struct InspectionTests {
 
   @Test func `A message from a provided node has its contents`() throws {
     let student = try StudentCourse(of: Suites.week3)
-    let runner = SuiteRunner(program: try student.build(.release), baseSeed: 1)
+    let runner = SuiteRunner(program: try student.build(), baseSeed: 1)
     let scenario = try student.scenario("3B.calm")
     let run = runner.inspected(runner.replay(scenario, seed: 1, recorded: .passed), of: scenario, seed: 1)
     let facts = RunFacts(suite: student.suite, scenario: scenario, seed: 1, result: run)

@@ -120,9 +120,10 @@ struct StudentProgramTests {
 
   @Test("code that does not compile is named with the student's file and line")
   func compileError() throws {
-    let course = try course(replacing: Self.timer, with: "    case .heartbeat: sendHeartbeat(&context)\n")
-    let failure = try #require(throws: BuildFailure.self) { try WeekBuild(suite, in: course).build() }
-    #expect(failure.errors.first?.english.hasPrefix("Sources/Raft/Raft.swift:") == true)
+    let student = try StudentCourse(of: CafeCode.suite)
+    try student.replace("orders.append(item)", with: "orders.apend(item)", in: "Server.swift")
+    let failure = try #require(throws: BuildFailure.self) { try student.build() }
+    #expect(failure.errors.first?.english.hasPrefix("Sources/Cafe/Server.swift:") == true)
   }
 
   @Test("a recorded run is carried out again by the program alone, watches and all")

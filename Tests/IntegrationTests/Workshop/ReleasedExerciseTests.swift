@@ -52,9 +52,8 @@ struct ReleasedExerciseTests {
     #expect(try laptop.lab("replay 2", status: 1).contains("still fails"))
   }
 
-  @Test(arguments: ["paxos", "mapreduce", "snapshots"]) func `An author's exercise still verifies`(
-    name: String
-  ) throws {
+  @Test(arguments: Sweep.units(["paxos", "mapreduce", "snapshots"], sample: "snapshots"))
+  func `An author's exercise still verifies`(name: String) throws {
     let author = Term(in: try Scratch.folder())
     try author.shell("cp -R '\(release)/own-exercises/.' .")
     #expect(try author.lab("verify \(name) --seed 0x1").contains("\(name) has no errors"))

@@ -10,7 +10,8 @@ import Weeks
 package struct StudentProgram: Sendable, Hashable, CustomTestStringConvertible {
   private static let referenceName: String = "reference"
 
-  let week: String
+  /// The week that it solves.
+  package let week: String
   private let design: String
   let mistake: String
 

@@ -27,13 +27,19 @@ struct CourseUsageTests {
   @Test(
     "what is unambiguous is understood, whatever its case",
     arguments: [
-      ["1a.ELECT"], ["elect"], ["Week1"], ["week1/"], ["1A", "--week", "1"], ["1A", "--week", "raft"],
+      ["1a.ELECT"], ["elect"], ["1A", "--week", "1"], ["1A", "--week", "raft"],
     ])
   func understood(names: [String]) throws {
     let course = try PreparedCourse.copy()
     let said = try LabProcess(["TEST", "--seeds", "1"] + names, in: course).wait()
     #expect(said.status == 0, "\(said.errors)")
     #expect(said.output.contains("✔ 1A.elect"))
+  }
+
+  @Test(arguments: ["Week0", "week0/"])
+  func `A week's name selects all of it, whatever its case`(name: String) throws {
+    let said = try PythonCourse("week0").lab("test", "--seeds", "1", name)
+    #expect(said.status == 0 && said.output.contains(/(?s)✔ 0A\.echo.*✔ 0C\./), "\(said.errors)")
   }
 
   @Test("a command works from inside the week's folder")

@@ -85,7 +85,7 @@ struct KoreanTests {
     #expect(footer.first?.contains("lab read 2A, lab read 2B, ") == true, "\(footer)")
   }
 
-  @Test(arguments: Suites.all.filter { $0.kind != .introduction }.map(\.week))
+  @Test(arguments: Sweep.units(Suites.all.filter { $0.kind != .introduction }.map(\.week), sample: "week1"))
   func `A mutant's failure has no English sentence on the screen or on a page`(week: String) throws {
     let suite = try #require(Suites.all.first { $0.week == week })
     let course = try Scratch.folder()

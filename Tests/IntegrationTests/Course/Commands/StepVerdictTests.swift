@@ -51,7 +51,8 @@ struct StepVerdictTests {
     let course = Course(folder: student.folder)
     var random = RandomStream(seed: 1)
     var verified = 0
-    for _ in 0..<20 {
+    let moves = Sweep.count(20, in: "week2", sample: 6)
+    for _ in 0..<moves {
       let id = random.element(of: ["0B", "0C", "2A", "2A"])
       let suite = try suite(of: id)
       let steps = try Handout(suite, .english).steps(suite.stage(named: id))
@@ -73,7 +74,7 @@ struct StepVerdictTests {
       for step in passed { #expect(try alone.check(step) == nil, "step \(step.number): \(screen)") }
       verified += passed.count
     }
-    #expect(verified > 10)
+    #expect(verified > moves / 2)
   }
 
   @Test func `A visible test fails its step although the next scenario passes`() throws {

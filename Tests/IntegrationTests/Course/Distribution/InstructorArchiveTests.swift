@@ -10,7 +10,8 @@ struct InstructorArchiveTests {
   {
     let (folder, tools) = try (Scratch.folder(), Scratch.folder())
     let packed = try InstalledLab.shell(
-      "lab package --instructor && tar -xf lab-instructor.tar.gz", with: InstalledLab.instructor(), in: folder
+      LabProcess.withFastCompression + "lab package --instructor && tar -xf lab-instructor.tar.gz",
+      with: InstalledLab.instructor(), in: folder
     )
     try #require(packed.status == 0, "\(packed.errors)")
     for (path, mode) in ["lab-instructor.tar.gz": 0o600, "lab-instructor/share/lab-instructor": 0o700] {

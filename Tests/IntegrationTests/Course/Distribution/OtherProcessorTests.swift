@@ -50,7 +50,7 @@ struct OtherProcessorTests {
   @Test func `The dev container has both archives, and an edited definition is kept`() throws {
     let term = try term()
     let said = try run(
-      "mkdir .devcontainer && echo mine > .devcontainer/Dockerfile && lab package --devcontainer . --binaries release.tar.gz",
+      "mkdir .devcontainer && echo mine > .devcontainer/Dockerfile && \(LabProcess.withFastCompression)lab package --devcontainer . --binaries release.tar.gz",
       in: term)
     #expect(try said.contains("Dockerfile.new") && term.read(".devcontainer/Dockerfile") == "mine\n")
     #expect(

@@ -16,7 +16,9 @@ struct SharedServerTests {
     try Data(settings.utf8).write(to: folder.appendingPathComponent("course.yaml"))
     try #require(try LabProcess.shell("mkdir hub && touch hub/setup hub/class.json", in: folder).status == 0)
 
-    let said = try LabProcess.run("package", "--server", "hub", "--language", "ko", in: folder)
+    let said = try LabProcess.shell(
+      LabProcess.withFastCompression + "'\(LabProcess.executable.path)' package --server hub --language ko",
+      in: folder)
     try #require(said.status == 0, "\(said.errors)")
     #expect(said.output.contains("for 2 participants") && said.output.contains("sudo hub/setup"))
     // The setup script's own reader says what it finds.

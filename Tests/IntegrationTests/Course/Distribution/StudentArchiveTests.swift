@@ -173,7 +173,8 @@ struct StudentArchiveTests {
     try Data(SampleFiles.privateScenarios.utf8).write(
       to: folder.appendingPathComponent("private-scenarios.yaml"))
     let line =
-      "lab package >&2 && tar -xf lab.tar.gz && grep -rlaE 'SECRET remark|seeds: 7|1A\\.exile|exiled leader' lab"
+      LabProcess.withFastCompression
+      + "lab package >&2 && tar -xf lab.tar.gz && grep -rlaE 'SECRET remark|seeds: 7|1A\\.exile|exiled leader' lab"
     let search = try InstalledLab.shell(line, with: InstalledLab.instructor(), in: folder)
     #expect(search.status == 1 && search.output == "", "\(search.output)\(search.errors)")
 
@@ -181,7 +182,10 @@ struct StudentArchiveTests {
     let course = try Scratch.folder()
     #expect(try InstalledLab.run(["start", "week1"], with: student, in: course).status == 0)
     try PreparedCourse.write(.solution, in: course)
-    #expect(try InstalledLab.run(["test", "1A"], with: student, in: course).status == 0)
+    // `GuideTests` shows that the archive can compile, so this one may reuse a program.
+    #expect(
+      try LabProcess(["test", "1A"], in: course, executable: student.appending(path: "bin/lab")).wait().status
+        == 0)
     let status = try InstalledLab.run(["status"], with: student, in: course).output
     // The same as dee in `OwnCourseTests`.
     for part in [

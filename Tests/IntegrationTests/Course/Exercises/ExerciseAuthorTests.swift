@@ -109,7 +109,9 @@ struct ExerciseAuthorTests {
       msgid "{0} issued the id {1}, which {2} had issued before."
       msgstr "public"
       """, to: "Messages/ko.po")
-    #expect(try exercise.run("lab new draft --exercise && lab package").contains("draft is left out"))
+    #expect(
+      try exercise.run("lab new draft --exercise && \(LabProcess.withFastCompression)lab package").contains(
+        "draft is left out"))
     #expect(try exercise.run(verify).contains("unknown kinds: exercises/ids/starter/python/data.csv"))
     let home = try Scratch.folder().path
     try exercise.run("tar -xf lab.tar.gz -C \(home)")

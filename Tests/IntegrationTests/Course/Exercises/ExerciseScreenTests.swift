@@ -3,7 +3,7 @@ import TestSupport
 import Testing
 
 struct ExerciseScreenTests {
-  @Test(arguments: [
+  private static let failures = [
     (
       "s/PullShard(move), replicas_of(old_owner)/&[0]/", "SC.alone --seed 899bfa1a07574e2b",
       "echo '/send PullShard' | lab replay --step", #"send PullShard[^;]* to n5, lost"#
@@ -17,7 +17,9 @@ struct ExerciseScreenTests {
       "SB.busy --seed e1976811adad2423",
       "false", #"receives InstallShard[^→]*\+ state.shards"#
     ),
-  ])
+  ]
+
+  @Test(arguments: failures.prefix(Sweep.count(.max, in: "shards", sample: 1)))
   func `With provided nodes, the screen or a question shows the handler that caused the failure`(
     edit: String, run: String, question: String, cause: String
   ) throws {

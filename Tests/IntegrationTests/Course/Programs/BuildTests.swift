@@ -24,34 +24,34 @@ struct BuildTests {
 
   @Test("a module that a student's own Package.swift adds is refused as the grader does, with the reason")
   func ownModule() throws {
-    let student = try StudentCourse()
+    let student = try StudentCourse(of: CafeCode.suite)
     let helpers = student.sources.deletingLastPathComponent().appendingPathComponent("Helpers")
     try FileManager.default.createDirectory(at: helpers, withIntermediateDirectories: true)
     try Data("public let answer = 42\n".utf8).write(to: helpers.appendingPathComponent("Answer.swift"))
     try student.write("import Helpers\n", to: "Answer.swift")
     let errors = try errors(student)
     #expect(errors.count == 1)
-    #expect(errors.first?.hasPrefix("Sources/Raft/Answer.swift:1:8: error: no such module 'Helpers'") == true)
+    #expect(errors.first?.hasPrefix("Sources/Cafe/Answer.swift:1:8: error: no such module 'Helpers'") == true)
     #expect(errors.first?.hasSuffix("as grading does)") == true)
   }
 
   @Test("a linker error is named with the student's file and line, and nothing else")
   func linkerError() throws {
-    let student = try StudentCourse()
+    let student = try StudentCourse(of: CafeCode.suite)
     let file = student.sources.appendingPathComponent("Link.swift")
     defer { try? FileManager.default.removeItem(at: file) }
     try student.write(
       """
       @_silgen_name("no_such_symbol") func noSuchSymbol() -> Int
-      extension Raft { func useIt() -> Int { noSuchSymbol() } }
+      extension Server { func useIt() -> Int { noSuchSymbol() } }
       """, to: "Link.swift")
     #expect(
-      try errors(student) == ["Sources/Raft/Link.swift:2: error: undefined reference to 'no_such_symbol'"])
+      try errors(student) == ["Sources/Cafe/Link.swift:2: error: undefined reference to 'no_such_symbol'"])
   }
 
   @Test("below an error stands what the compiler notes about it, where it helps, and nothing about a warning")
   func notes() throws {
-    let student = try StudentCourse()
+    let student = try StudentCourse(of: CafeCode.suite)
     let file = student.sources.appendingPathComponent("Notes.swift")
     defer { try? FileManager.default.removeItem(at: file) }
     try student.write(
@@ -94,7 +94,7 @@ struct BuildTests {
     #expect(result.outcome == .passed, "\(result.message ?? "")")
   }
 
-  @Test("each of twenty edits, built one right after the other, is what runs")
+  @Test("each of several edits, built one right after the other, is what runs")
   func quickSuccession() throws {
     let student = try StudentCourse(of: CafeCode.suite)
     let start = "  public mutating func start(from disk: Disk, _ context: inout Context<Self>) {\n"
@@ -104,14 +104,15 @@ struct BuildTests {
       trial.boot([1])
       try trial.advance(milliseconds: 1)
     }
-    for number in 1...20 {
-      // The same length each time, the same date from the eleventh on; every third time the neighbour is written anew as well, as it was.
+    let edits = Sweep.count(20, in: "week0", sample: 6)
+    for number in 1...edits {
+      // The same length each time, the same date in the second half; every third time the neighbour is written anew as well, as it was.
       try student.write(
         "extension Server {\n  func stop() { fatalError(\"edit \(100 + number)\") }\n}\n",
         to: "Server+Stop.swift"
       )
       if number % 3 == 0 { try student.replace(start, with: start, in: "Server.swift") }
-      if number > 10 {
+      if number > edits / 2 {
         // As an archive unpacks it: two contents with one time.
         let file = student.sources.appendingPathComponent("Server+Stop.swift")
         try FileManager.default.setAttributes(

@@ -6,7 +6,7 @@ import Weeks
 
 @Suite("labkit for Python")
 struct PythonLibraryTests {
-  @Test(arguments: Suites.all.map(\.week))
+  @Test(arguments: Sweep.units(Suites.all.map(\.week), sample: "week0", "week1"))
   func `The visible tests fail on the starter and pass on the solution`(week: String) throws {
     let starter = try PythonCourse(week, isSolved: false).shell(LabProcess.pytest)
     #expect(starter.status == 1 && starter.output.contains("NotImplementedError"))

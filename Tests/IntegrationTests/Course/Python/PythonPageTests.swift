@@ -12,7 +12,7 @@ struct PythonPageTests {
     try HandoutPage(name, of: suite.written(in: #require(ProgrammingLanguages.named("python"))), .english)
   }
 
-  @Test(arguments: Suites.all.map(\.week))
+  @Test(arguments: Sweep.units(Suites.all.map(\.week), sample: "week0", "week1"))
   func `The examples pass under pytest right after the start`(week: String) throws {
     let (course, suite) = try (
       PythonCourse(week, isSolved: false), #require(Suites.all.first { $0.week == week })

@@ -18,7 +18,6 @@ struct PythonStudentTests {
     ("raise SystemExit(0)", 1, "SystemExit"), ("half = 1 / 0", 1, "half = 1 / 0"),
     ("from messages import Message", 3, "from cafe.messages import"),
     ("breakpoint()", 0, "lab replay --debug"),
-    ("while True: context.cancel_timer('a')", 1, "endless loop"),
     ("context.send(Token, 'n2')", 1, "got the class Token"),
     ("context.send(1, None)", 1, "cannot send to None"), ("while True: pass", 1, "It was running"),
   ])
@@ -28,6 +27,11 @@ struct PythonStudentTests {
     let result = try course.lab("test", "0A", "--seed", "1", "--shrink-for", "1s")
     let screen = (result.output + result.errors).split(whereSeparator: \.isWhitespace).joined(separator: " ")
     #expect(result.status == status && screen.contains(text) && screen.contains(place), "\(result.output)")
+  }
+
+  @Test(Sweep.only(in: "week0")) func `An endless loop with effects is shown with its line`() throws {
+    try `An error is shown with its line`(
+      statement: "while True: context.cancel_timer('a')", status: 1, text: "endless loop")
   }
 
   @Test func `An assignment to a misspelled attribute gets a warning, also from a cached build`() throws {
@@ -86,12 +90,6 @@ struct PythonStudentTests {
     let session = try course.shell("cd .. && printf 'p sender\\nq\\n' | \(command.output)")
     #expect(
       session.output.contains("receive()") && session.output.contains("(Pdb) 'n2'"), "\(session.output)")
-  }
-
-  @Test func `A seed gives one trace in every mode`() throws {
-    let result = try LabProcess.run(
-      "verify", "week1", "--python", "--determinism", "--runs", "24", in: LabProcess.repository)
-    #expect(result.status == 0 && result.output.contains("traces that differ"), "\(result.output)")
   }
 
   @Test func `Without Swift, lab doctor fails only if Swift is asked for`() throws {

@@ -19,7 +19,16 @@ struct CatchUpTests {
     #expect(try LabProcess.shell(commands, in: term.folder).status == 0)
   }
 
-  @Test(arguments: suites.flatMap { suite in stages(of: suite).map { ($0, suite.language.id) } })
+  private typealias Package = (unit: String, last: String, language: String)
+
+  private static var packages: [Package] {
+    let all: [Package] = suites.flatMap { suite in
+      stages(of: suite).map { (suite.week, $0, suite.language.id) }
+    }
+    return Sweep.cases(all, unit: \.unit) { ["0B swift", "1A python"].contains("\($0.last) \($0.language)") }
+  }
+
+  @Test(arguments: packages.map { ($0.last, $0.language) })
   func `A package passes its stages, and the next one is not implemented`(last: String, language: String)
     throws
   {

@@ -64,7 +64,9 @@ struct ExperimentTests {
   // MARK: What is trivial
 
   /// What is kept only just in these runs is broken in one of thousands, and a class makes hundreds of thousands.
-  @Test("a right system keeps its promises with room to spare, whatever happens to one of its nodes")
+  @Test(
+    "a right system keeps its promises with room to spare, whatever happens to one of its nodes",
+    Sweep.only(in: "week4"))
   func rightSystems() throws {
     var choices = RandomStream(seed: 4)
     for page in SystemPage.hidden {

@@ -23,7 +23,9 @@ struct InstructorNotesTests {
 
   /// Both pages have the same commands, so they run once, in a language that alternates between the weeks. Where the pages
   /// show different output, which is a failure's screen, that failure is replayed in the other language.
-  @Test(arguments: Suites.all.indices, ProgrammingLanguages.all.indices)
+  @Test(
+    arguments: Sweep.cases(Array(Suites.all.indices), unit: { Suites.all[$0].week }, isSampled: { $0 == 0 }),
+    ProgrammingLanguages.all.indices)
   func `A demonstration prints what the notes say`(week: Int, code: Int) throws {
     let suite = Suites.all[week].written(in: ProgrammingLanguages.all[code])
     let (own, other): (CourseLanguage, CourseLanguage) =
