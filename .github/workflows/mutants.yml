@@ -15,6 +15,8 @@ defaults:
 jobs:
   sweep:
     name: Shard ${{ matrix.shard }}
+    # A sweep takes many hours, and a private repository has few free minutes. A run by hand needs no variable.
+    if: github.event_name != 'schedule' || vars.LAB_WEEKLY_MUTANTS == 'true'
     strategy:
       fail-fast: false
       matrix:

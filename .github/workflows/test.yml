@@ -19,8 +19,8 @@ defaults:
     shell: bash
 
 jobs:
-  test:
-    name: Tests on ${{ matrix.processor }}
+  build:
+    name: Build for ${{ matrix.processor }}
     strategy:
       fail-fast: false
       matrix:
@@ -28,7 +28,43 @@ jobs:
           - { processor: x86-64, runner: ubuntu-24.04 }
           - { processor: arm64, runner: ubuntu-24.04-arm }
     runs-on: ${{ matrix.runner }}
-    timeout-minutes: 90
+    timeout-minutes: 60
+    container: swift:6.3.1-bookworm
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          path: lab
+          persist-credentials: false
+      - run: git config --global --add safe.directory "$PWD/lab"
+      - run: lab/.ci/job build build.tar.gz
+      - name: Record week 1's trace digests
+        env:
+          PROCESSOR: ${{ matrix.processor }}
+        run: lab/.build/release/labdev digests week1 --seed 1 >"digests-$PROCESSOR.txt"
+      - uses: actions/upload-artifact@v7
+        with:
+          name: digests-${{ matrix.processor }}
+          path: digests-*.txt
+      - uses: actions/upload-artifact@v7
+        with:
+          name: build-${{ matrix.processor }}
+          path: build.tar.gz
+          compression-level: 0
+          retention-days: 1
+
+  test:
+    name: Tests on ${{ matrix.processor }}, ${{ matrix.part }}
+    needs: build
+    strategy:
+      fail-fast: false
+      matrix:
+        processor: [x86-64, arm64]
+        part: [basic, system 1/3, system 2/3, system 3/3]
+        include:
+          - { processor: x86-64, runner: ubuntu-24.04 }
+          - { processor: arm64, runner: ubuntu-24.04-arm }
+    runs-on: ${{ matrix.runner }}
+    timeout-minutes: 45
     container:
       image: swift:6.3.1-bookworm
       # The grader's sandbox makes namespaces, and the tests need orphaned processes to be reaped.
@@ -38,6 +74,7 @@ jobs:
         with:
           path: lab
           persist-credentials: false
+      - run: git config --global --add safe.directory "$PWD/lab"
 
       # Without these files, the tests that need them are skipped.
       - name: Check out the outside test files
@@ -49,31 +86,44 @@ jobs:
           path: shared
           persist-credentials: false
 
-      - name: Record week 1's trace digests
-        working-directory: lab
-        env:
-          PROCESSOR: ${{ matrix.processor }}
-        run: |
-          git config --global --add safe.directory "$PWD"
-          Labs/install --no-demo
-          ~/.local/bin/lab verify week1 --digests --seed 1 >"../digests-$PROCESSOR.txt"
-
-      - uses: actions/upload-artifact@v7
+      - uses: actions/download-artifact@v8
         with:
-          name: digests-${{ matrix.processor }}
-          path: digests-*.txt
+          name: build-${{ matrix.processor }}
 
       # Ubuntu 24.04 restricts the namespaces that the sandbox needs. A privileged container can change the runner's setting.
-      # Without a sandbox its tests would be skipped, so this step also tries one.
       - name: Allow unprivileged user namespaces
         run: |
           setting=/proc/sys/kernel/apparmor_restrict_unprivileged_userns
           [ ! -e $setting ] || echo 0 >$setting
-          setpriv --reuid 65534 --regid 65534 --clear-groups bwrap --unshare-all --unshare-user --ro-bind / / true
 
       - name: Run the tests
-        working-directory: lab
-        run: .ci/run
+        run: lab/.ci/job test build.tar.gz results ${{ matrix.part }}
+
+      - uses: actions/upload-artifact@v7
+        if: ${{ !cancelled() }}
+        with:
+          name: results-${{ matrix.processor }}-${{ strategy.job-index }}
+          path: results
+
+  audit:
+    name: Some test has run each subcommand
+    needs: test
+    runs-on: ubuntu-24.04
+    timeout-minutes: 15
+    container: swift:6.3.1-bookworm
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          path: lab
+          persist-credentials: false
+      - uses: actions/download-artifact@v8
+        with:
+          name: build-x86-64
+      - uses: actions/download-artifact@v8
+        with:
+          pattern: results-x86-64-*
+          path: results
+      - run: lab/.ci/job audit build.tar.gz results
 
   archives:
     name: Archives for ${{ matrix.processor }}
@@ -129,7 +179,7 @@ jobs:
 
   traces:
     name: Both processors give the same traces
-    needs: test
+    needs: build
     runs-on: ubuntu-24.04
     steps:
       - uses: actions/download-artifact@v8
@@ -141,7 +191,7 @@ jobs:
   release:
     name: Publish the release
     if: github.ref_type == 'tag'
-    needs: [student, traces]
+    needs: [audit, student, traces]
     runs-on: ubuntu-24.04
     permissions:
       contents: write
