@@ -25,9 +25,16 @@ jobs:
     timeout-minutes: 180
     container:
       image: swift:6.3.1-bookworm
-      options: --init
+      # The grader's sandbox makes namespaces, and the tests need orphaned processes to be reaped.
+      options: --privileged --init
     steps:
       - uses: actions/checkout@v6
         with:
           persist-credentials: false
+      - run: git config --global --add safe.directory "$PWD"
+      # Ubuntu 24.04 restricts the namespaces that the sandbox needs. A privileged container can change the runner's setting.
+      - name: Allow unprivileged user namespaces
+        run: |
+          setting=/proc/sys/kernel/apparmor_restrict_unprivileged_userns
+          [ ! -e $setting ] || echo 0 >$setting
       - run: Tests/run --all-mutants --shard ${{ matrix.shard }}/${{ strategy.job-total }}

@@ -12,7 +12,7 @@ import Verification
   /// The subcommands and the help.
   package static let configuration = CommandConfiguration(
     commandName: "labdev", abstract: "Tools for the maintainers of lab's built-in weeks and exercises.",
-    discussion: "It works on the checkout in which it was built. It is neither installed nor packaged.",
+    discussion: "It needs a checkout of the course's repository, and is neither installed nor packaged.",
     groupedSubcommands: [
       CommandGroup(
         name: "Suite",

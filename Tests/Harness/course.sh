@@ -15,7 +15,7 @@ has_plans() { [[ $1 =~ ^(week0|week1|week3|byzantine)$ ]]; }
 has_steps() { compgen -G "Labs/$1-*/steps.tsv" >/dev/null || [ -f "Labs/exercises/$1/steps.tsv" ]; }
 
 # Whether a tier of Tests/run has the tests that need the sandbox, a browser, Slurm or a Debian root.
-needs_system() { [[ $1 = system || $1 = all ]]; }
+needs_system() { [[ $1 != basic && $1 != quick ]]; }
 
 # Names the folder of the outside files if there is one, so that a missing file fails its test instead of skipping it.
 require_outside_files() { [ ! -d ../shared ] || export LAB_SHARED=${LAB_SHARED:-$(realpath ../shared)}; }
