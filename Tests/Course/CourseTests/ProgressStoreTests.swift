@@ -50,6 +50,18 @@ struct ProgressStoreTests {
     #expect(stage.latestOutcome == "failed")
   }
 
+  @Test func `A scenario's passed seeds no longer count once a seed has failed on the same code`() throws {
+    let store = try ProgressStore(file: temporaryFile())
+    var failure = result("1A.tie", points: 0, outcome: "failed")
+    failure.failingSeed = 7
+    for record in [result("1A.elect", points: 3), result("1A.tie", points: 3), failure] {
+      let id = try store.beginRun(run)
+      try store.recordDigests(sources: "abc", checks: "def", run: id)
+      try store.record(record, run: id)
+    }
+    #expect(try store.passedSeeds(week: "week1", sources: "abc", checks: "def") == ["1A.elect": 10])
+  }
+
   @Test("a file that is no database is refused and stays as it was")
   func damaged() throws {
     let file = temporaryFile()

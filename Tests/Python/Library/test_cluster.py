@@ -1,11 +1,20 @@
+from __future__ import annotations
+
+from dataclasses import dataclass
 from enum import Enum
 
 import pytest
 
 from labkit import NodeError, Token
 from labkit.cafe import CafeNode, CafeStatus, Confirmed, Order, Orders
+from labkit.exercise import ExerciseNode
 from labkit.raft import RaftNode, RaftStatus, Role
 from labkit.testing import Cluster
+
+
+@dataclass(frozen=True)
+class Started:
+    count: int
 
 
 class Aliasing(CafeNode):
@@ -55,6 +64,24 @@ def test_a_crashed_node_is_listed_again_after_its_restart():
     assert list(cluster.nodes) == ["n1", "n3"]
     cluster.restart("n2")
     assert list(cluster.nodes) == ["n1", "n2", "n3"]
+
+
+def test_a_restart_clears_only_that_nodes_outputs():
+    class Announcing(ExerciseNode, outputs=[Started]):
+        def __init__(self, node_id, members):
+            pass
+
+        def start(self, disk, context):
+            count = disk.get("count", 0) + 1
+            context.persist("count", count)
+            context.output(Started(count))
+
+        def receive(self, message, sender, context):
+            pass
+
+    cluster = Cluster(Announcing, 2)
+    cluster.restart("n1")
+    assert cluster.outputs == {"n1": [Started(2)], "n2": [Started(1)]}
 
 
 def test_timers_and_random_numbers_follow_the_seed():

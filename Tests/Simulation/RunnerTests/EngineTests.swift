@@ -189,6 +189,17 @@ extension EngineTests {
     }
   }
 
+  @Test func `Uptime begins at zero after a restart, also if the clock was changed before`() throws {
+    let world = World<Clock.Message>(Clock.self, count: 1, seed: 3)
+    try world.perform(.boot(node: 1))
+    _ = try world.advance(until: 1_000_000)
+    try world.perform(.setClock(node: 1, driftPartsPerMillion: 100_000, wallOffsetMicroseconds: 0))
+    try world.perform(.crash(node: 1))
+    try world.perform(.boot(node: 1))
+    _ = try world.advance(until: 1_001_000)
+    #expect(world.node(1, as: Clock.self)?.uptimes == [.zero])
+  }
+
   @Test("a node's clock never goes back, however its drift changes, and its timers follow it")
   func drift() throws {
     let world = World<Clock.Message>(Clock.self, count: 1, seed: 3)

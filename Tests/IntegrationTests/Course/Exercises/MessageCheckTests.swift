@@ -17,6 +17,7 @@ struct MessageCheckTests {
         run.wait(100)
         first, second, third, fourth = run.held(Note, receiver="n2")
         assert first.follows_persist and not seen(run)
+        assert run.wait_for_message(Note, receiver="n2") == first
         run.deliver(third)
         run.duplicate(first)
         run.drop(second)
