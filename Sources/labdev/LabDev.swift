@@ -42,7 +42,7 @@ import Verification
     } catch {
       // The argument parser prints its own errors and the help.
       guard exitCode(for: error) == .failure else { exit(withError: error) }
-      Screen.complain(Text(describing: error))
+      Screen.note(Text(verbatim: "labdev: ") + Text(describing: error))
       exit(withError: exitCode(ofOwn: error))
     }
   }

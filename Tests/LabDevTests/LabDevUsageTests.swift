@@ -13,6 +13,7 @@ struct LabDevUsageTests {
     ("digests week1 --scenarios 1C.chrun", "Did you mean 1C.churn?"),
     ("mutants week1 --design etdc", "It has: reference, etcd"), ("mutants week1 --shard 5/4", "such as 3/4"),
     ("diagrams week1 --design etcd", "Unknown option"), ("diagrams week1 --python", "leave out --python"),
+    ("diagrams week1 --only applies-before-commit", "labdev: none of these mutants has a diagram"),
     ("margins gossip", "does not work in an exercise"), ("gaps week1 --only vote", "add --write"),
     ("explore week1 --only vote", "add --mutants or --variants"),
     ("step-rules byzantine", "no step rule applies"),

@@ -9,7 +9,7 @@ import Synchronization
 /// The picture behind one of the five mistakes of a stage's handout: a failing run of code that makes it.
 ///
 /// The runs are kept with the course as `Pictures/1C.3.json`, without the lines of the code, and drawn as pages where a
-/// student has the course. `labdev diagrams` makes them from the planted bugs.
+/// student has the course. `labdev diagrams` makes them from the mutants.
 public struct MistakePicture: Sendable {
   /// "1C"
   public let stage: String

@@ -4,6 +4,7 @@ import Curriculum
 import Diagnosis
 import Foundation
 import Languages
+import Platform
 import Runner
 import Shrinking
 import TerminalOutput
@@ -14,9 +15,15 @@ extension Verifier {
   /// Runs the failing run behind each mistake of the handouts again, and says whether it still is what is drawn; writes
   /// those that are not if asked to.
   package func verifyPictures(_ suite: Suite, _ base: UInt64, write: Bool) throws {
+    let mistakes = try patches("Mutants", suite).compactMap { patch in
+      try UnifiedPatch(file: patch).mistake.map { (patch, $0) }
+    }
+    guard !mistakes.isEmpty else {
+      throw UsageError(
+        "none of these mutants has a diagram, because none has a line such as \"Mistake: 1C.3\"")
+    }
     var stale = 0
-    for patch in try patches("Mutants", suite) {
-      guard let mistake = try UnifiedPatch(file: patch).mistake else { continue }
+    for (patch, mistake) in mistakes {
       let stage = try suite.stage(named: mistake.stage)
       let course = try SolutionCourse.make(suite, patch: patch)
       let program = try WeekBuild(suite, in: course).build()

@@ -42,7 +42,8 @@ struct LabDevCommandTests {
   }
 
   @Test func `A seed gives one trace in every mode in Python`() throws {
-    let said = try LabProcess.runLabdev("determinism week1 --python --runs 8 --seed 1")
+    let runs = Sweep.count(24, in: "week1", sample: 8)
+    let said = try LabProcess.runLabdev("determinism week1 --python --runs \(runs) --seed 1")
     #expect(said.status == 0 && said.output.contains("traces that differ"), "\(said.output)")
   }
 }

@@ -6,7 +6,7 @@ import Foundation
 import LabKit
 import Platform
 
-/// How the planted bugs of a week fail: a file beside their patches, which `labdev signatures --write` makes.
+/// How a week's mutants fail: a file beside their patches, which `labdev signatures --write` makes.
 public struct PlantedBugs: Codable, Sendable, Equatable {
   public struct Bug: Codable, Sendable, Equatable {
     /// The patch's name.

@@ -6,8 +6,6 @@ public struct RunSize: Hashable, Sendable {
   public var nodes = 0
   /// What happened to nodes: starts, messages, timers, requests, crashes.
   public var events = 0
-  /// Of these, those from the first fault on.
-  public var eventsSinceFault = 0
   public var faults = 0
   public var requests = 0
   public var virtualMilliseconds = 0
@@ -29,7 +27,6 @@ public struct RunSize: Hashable, Sendable {
     self.nodes = nodes
     virtualMilliseconds = result.virtualMilliseconds
     var reader = TraceReader()
-    var hasFault = false
     var records = 0
     var crashes = 0
     var hasLinkFault = false
@@ -38,7 +35,6 @@ public struct RunSize: Hashable, Sendable {
     try? reader.read(result.trace) { _, record in
       records += 1
       guard result.violation == nil || records <= result.recordsSeen else { return }
-      hasFault = hasFault || record.isFault
       links.see(record)
       if case .crashed = record { crashes += 1 }
       switch record {
@@ -50,9 +46,7 @@ public struct RunSize: Hashable, Sendable {
         .diskWeighed, .source:
         break
       }
-      guard record.isEvent else { return }
-      events += 1
-      if hasFault { eventsSinceFault += 1 }
+      if record.isEvent { events += 1 }
     }
     faults = result.steps.indices.count {
       result.steps[$0] == .fault && !alterations.leftOut.contains($0)

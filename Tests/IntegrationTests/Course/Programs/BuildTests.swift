@@ -106,7 +106,7 @@ struct BuildTests {
     }
     let edits = Sweep.count(20, in: "week0", sample: 6)
     for number in 1...edits {
-      // The same length each time, the same date in the second half; every third time the neighbour is written anew as well, as it was.
+      // Every edit has the same length, and those in the second half have the same date. Every third one also rewrites another file unchanged.
       try student.write(
         "extension Server {\n  func stop() { fatalError(\"edit \(100 + number)\") }\n}\n",
         to: "Server+Stop.swift"
