@@ -201,7 +201,7 @@ let course: [Target] = [
 let grading: [Target] = [
   module(
     "Grading/GradebookDatabase",
-    ["GRDB", "Localization", "Platform", "SQLiteSupport", "SQLiteURIs", "SharedRecords", "Yams"]),
+    ["GRDB", "Localization", "Platform", "SQLiteSupport", "SQLiteURIs", "Settings", "SharedRecords", "Yams"]),
   module(
     "Grading/GradePolicy",
     ["GradebookDatabase", "Languages", "Localization", "Platform", "Settings", "SharedRecords"]),
@@ -209,8 +209,8 @@ let grading: [Target] = [
   module(
     "Grading/Intake",
     [
-      "CourseFolder", "Curriculum", "GradePolicy", "GradebookDatabase", "LabKit", "Languages", "Localization",
-      "Platform", "Rosters", "Runner", "Settings", "SharedRecords", "Submissions", "Yams",
+      "Builds", "CourseFolder", "Curriculum", "GradePolicy", "GradebookDatabase", "LabKit", "Languages",
+      "Localization", "Platform", "Rosters", "Runner", "Settings", "SharedRecords", "Submissions", "Yams",
     ], settings: unoptimised),
   module(
     "Grading/Decisions",
@@ -284,7 +284,7 @@ let support: [Target] = [
   module("Support/Localization", []),
   module("Support/TerminalOutput", ["CourseFiles", "Localization", "Platform"]),
   module("Support/HTMLPages", ["CourseFiles", "Localization", "Platform"]),
-  module("Support/SQLiteSupport", ["CZlib", "GRDB", "Localization", "Platform"]),
+  module("Support/SQLiteSupport", ["CZlib", "GRDB", "Localization"]),
   module("Support/SQLiteURIs", []),
   module("Support/HTTPSupport", ["Localization", "NIOCore", "NIOHTTP1", "NIOPosix"]),
   .target(
@@ -312,10 +312,10 @@ let testTargets: [Target] = [
   testHelpers(
     "Support/TestSupport",
     [
-      "Checkers", "CourseFiles", "CourseFolder", "Curriculum", "Decisions", "Diagnosis", "GradePolicy",
-      "GradebookDatabase", "Grader", "Intake", "LabKit", "Languages", "Localization", "Platform", "Rosters",
-      "Runner", "Settings", "SharedRecords", "Stories", "Submissions", "TerminalOutput", "WeekDiagrams",
-      "Weeks",
+      "Checkers", "CourseFiles", "CourseFolder", "Curriculum", "Decisions", "Diagnosis", "GRDB",
+      "GradePolicy", "GradebookDatabase", "Grader", "Intake", "LabKit", "Languages", "Localization",
+      "Platform", "Rosters", "Runner", "Settings", "SharedRecords", "Stories", "Submissions",
+      "TerminalOutput", "WeekDiagrams", "Weeks",
     ]),
   testHelpers("Simulation/CheckerSupport", ["Checkers"], settings: []),
   tests("Simulation/CheckersTests", ["CheckerSupport", "Checkers", "Platform"], settings: optimisedInDebug),
@@ -350,10 +350,10 @@ let testTargets: [Target] = [
   tests(
     "Grading/GradingTests",
     [
-      "Builds", "CZlib", "Checkers", "CourseFolder", "Curriculum", "Decisions", "Exports",
-      "GRDB", "GradePolicy", "GradebookDatabase", "Grader", "Intake", "Languages", "Localization", "Platform",
-      "ProgressDatabase", "Rosters", "Runner", "SQLiteSupport", "Settings", "SharedRecords", "Submissions",
-      "TestSupport", "Verification", "Weeks",
+      "Builds", "CZlib", "Checkers", "CourseFolder", "Curriculum", "Decisions", "Exports", "GRDB",
+      "GradePolicy", "GradebookDatabase", "Grader", "Intake", "LabKit", "Languages", "Localization",
+      "Platform", "ProgressDatabase", "Rosters", "Runner", "SQLiteSupport", "Settings", "SharedRecords",
+      "Submissions", "TestSupport", "Verification", "Weeks",
     ]),
   tests(
     "Live/ClusterTests",

@@ -9,9 +9,9 @@ extension CourseSettings {
     # values shown here are the defaults.
 
     course: Distributed Systems     # the name on reports
-    time_zone: Europe/Berlin        # the time zone of all dates in this file; UTC by default
+    time_zone: Europe/Berlin        # the time zone of all dates in this file; a due date needs it
 
-    # topics: [week0, 1A, gossip]   # the units and stages that the course has, in its order; by
+    # topics: [1A, gossip]          # the units and stages that the course has, in its order; by
                                     # default, weeks 1 to 4 and what "weeks:" lists
 
     # These settings apply to every week. To override one for a week, repeat it under that week.

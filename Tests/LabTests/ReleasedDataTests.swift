@@ -3,7 +3,7 @@ import GradebookDatabase
 import TestSupport
 import Testing
 
-/// The data that the three releases of version 0.1.0 wrote.
+/// The gradebooks that releases wrote.
 struct ReleasedDataTests {
   private func firstWeek(in file: URL) throws -> [NSDictionary] {
     let students = try #require(
@@ -14,21 +14,41 @@ struct ReleasedDataTests {
     }
   }
 
-  @Test(arguments: ["0", "1"])
-  func `The gradebook opens with the same grades and reasons, on a local or a network disk`(isNetwork: String)
-    throws
-  {
+  @Test(arguments: ["0.1.0-330e7f4", "0.1.0-800d5aa", "0.1.0-1873d537", "0.4.0", "0.5.0", "0.6.0"])
+  func `A gradebook whose log was never checkpointed opens whole`(release: String) throws {
+    let exports = try [false, true].map { hasLog in
+      let term = Term(in: try ReleasedData.instructorFolder(of: release))
+      if hasLog { try ReleasedData.moveIntoLog(term.path("gradebook.sqlite")) }
+      try term.lab("gradebook --export csv now.csv")
+      #expect(try !term.files(in: ".").contains("gradebook.sqlite-wal"))
+      return try term.read("now.csv")
+    }
+    #expect(exports[0] == exports[1] && exports[0].contains(".00"))
+  }
+
+  @Test func `The gradebook with topics keeps its points`() throws {
+    let term = Term(in: try ReleasedData.instructorFolder(of: "0.6.0"))
+    #expect(try !term.lab("gradebook --export csv now.csv").contains("→"))
+    #expect(try term.read("now.csv") == term.read("expected.csv"))
+    #expect(try Gradebook(reading: term.path("gradebook.sqlite")).faults() == [])
+  }
+
+  @Test func `A decision from an earlier release keeps the stages that it was about`() throws {
+    let term = Term(in: try ReleasedData.instructorFolder(of: "0.6.0"))
+    try term.write(
+      term.read("course.yaml").replacing("tickets, GA", with: "tickets, GA, GB").replacing(
+        "[tickets]", with: "[tickets, GB]"), to: "course.yaml")
+    #expect(try term.lab("gradebook held").contains(/adjustment.*\n +then: +hw1 TA,.*\n +now: +hw1 .*GB/))
+  }
+
+  @Test func `The gradebook opens with the same grades and reasons`() throws {
     let folder = try ReleasedData.instructorFolder()
-    let said = try LabProcess.run(
-      "gradebook", "--export", "json", "now.json", in: folder,
-      environment: ["LAB_NETWORK_FILE_SYSTEM": isNetwork])
+    let said = try LabProcess.run("gradebook", "--export", "json", "now.json", in: folder)
     #expect(said.status == 0, "\(said.errors)")
     let expected = try firstWeek(in: folder.appendingPathComponent("expected.json"))
     #expect(expected.count == 5)
     #expect(try firstWeek(in: folder.appendingPathComponent("now.json")) == expected)
     let file = folder.appendingPathComponent("gradebook.sqlite")
-    // Byte 18 of an SQLite file is 2 in WAL mode.
-    #expect(try Data(contentsOf: file)[18] == (isNetwork == "1" ? 1 : 2))
     #expect(try Gradebook(reading: file.path).faults() == [])
   }
 

@@ -9,7 +9,7 @@ import Synchronization
 ///
 /// Several processes may use one file at once.
 public struct ProgressStore: Sendable {
-  private let pool: any DatabaseWriter
+  private let queue: DatabaseQueue
   let file: String
 
   /// A command opens the records several times, and each integrity check would read the whole history.
@@ -20,18 +20,15 @@ public struct ProgressStore: Sendable {
   /// Throws `RecordsError` if the file is damaged, newer than this program or not to be written; it is left untouched.
   public init(file: String) throws {
     self.file = file
-    var configuration = Configuration()
-    configuration.busyMode = .timeout(15)
-    configuration.foreignKeysEnabled = true
     do {
       // Two processes that made the tables at once would each find those of the other in their way.
-      pool = try FileLock.holding(file + ".lock") {
+      queue = try FileLock.holding(file + ".lock") {
         if FileManager.default.fileExists(atPath: file) { try Self.inspect(file) }
-        let pool = try JournalMode(for: file).open(file, configuration: configuration)
+        let queue = try DatabaseQueue.durable(at: file)
         // Asked again, for a file that only a writer can open could not be looked at before.
-        if try pool.read(Migrations.all.hasBeenSuperseded) { throw RecordsError.newer(file: file) }
-        try Migrations.all.migrate(pool)
-        return pool
+        if try queue.read(Migrations.all.hasBeenSuperseded) { throw RecordsError.newer(file: file) }
+        try Migrations.all.migrate(queue)
+        return queue
       }
     } catch let error as DatabaseError {
       throw RecordsError(error, file: file)
@@ -41,7 +38,7 @@ public struct ProgressStore: Sendable {
   /// Looks at a file that is there already without writing to it.
   private static func inspect(_ file: String) throws {
     let size = (try? FileManager.default.attributesOfItem(atPath: file)[.size] as? Int) ?? 0
-    // SQLite writes its log beside the file, and even a reader makes files there, in the mode that the file has.
+    // SQLite writes its journal beside the file.
     let folder = file.parentPath
     for path in [file, folder] where !FileManager.default.isWritableFile(atPath: path) {
       throw RecordsError.readOnly(file: file)
@@ -69,22 +66,13 @@ public struct ProgressStore: Sendable {
   }
 
   func write<Value>(_ body: (Database) throws -> Value) throws -> Value {
-    do { return try pool.write(body) } catch let error as DatabaseError {
+    do { return try queue.write(body) } catch let error as DatabaseError {
       throw RecordsError(error, file: file)
     }
   }
 
   func read<Value>(_ body: (Database) throws -> Value) throws -> Value {
-    do { return try pool.read(body) } catch let error as DatabaseError {
-      throw RecordsError(error, file: file)
-    }
-  }
-
-  /// Waits until all that was written is on the disk.
-  package func flush() throws {
-    do { _ = try pool.writeWithoutTransaction { try $0.checkpoint(.passive) } } catch let error
-      as DatabaseError
-    {
+    do { return try queue.read(body) } catch let error as DatabaseError {
       throw RecordsError(error, file: file)
     }
   }

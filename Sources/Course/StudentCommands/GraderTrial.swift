@@ -6,9 +6,6 @@ import TerminalOutput
 
 /// For `lab submit --check`: runs a seed of each scenario as `lab test` does and as the grader does.
 package struct GraderTrial {
-  /// A scenario with no more seeds than this has long runs, which take minutes with a process per boot.
-  private static let maxSeedsOfSlowScenario: Int = 10
-
   private let seed: UInt64 = .random(in: .min ... .max)
   private var passed: Int = 0
   private var total: Int = 0
@@ -25,9 +22,7 @@ package struct GraderTrial {
     let progress = ProgressLine()
     defer { progress.erase() }
     for stage in stages {
-      let fast = stage.scenarios.filter { $0.ordinarySeeds > Self.maxSeedsOfSlowScenario }
-      let scenarios = fast.isEmpty ? Array(stage.scenarios.prefix(1)) : fast
-      for scenario in scenarios where agrees {
+      for scenario in stage.fastScenarios where agrees {
         progress.begin(Text(verbatim: scenario.id))
         total += 1
         let tested = tester.run(scenario, seeds: 1)

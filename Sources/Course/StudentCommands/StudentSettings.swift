@@ -38,16 +38,19 @@ package struct StudentSettings {
     let wasChecked = file.path == remembered.path || file.path.parentPath == course.workshopFolder.path
     let settings = try Self.settings(
       at: file.path, weeks: suites.map(CourseWeek.init), wasChecked: wasChecked)
-    self.init(settings, suites: suites, exists: true)
+    let ownDues = OwnDueDates.milliseconds(in: course).mapValues {
+      Date(timeIntervalSince1970: Double($0) / 1_000)
+    }
+    self.init(settings, suites: suites, exists: true, ownDues: ownDues)
   }
 
   /// The settings of a course without `course.yaml`.
   package init(defaultsFor suites: [Suite]) { self.init(CourseSettings(), suites: suites, exists: false) }
 
-  private init(_ settings: CourseSettings, suites: [Suite], exists: Bool) {
+  private init(_ settings: CourseSettings, suites: [Suite], exists: Bool, ownDues: [String: Date] = [:]) {
     self.settings = settings
     self.exists = exists
-    schedule = Schedule(settings, weeks: suites.map(CourseWeek.init))
+    schedule = Schedule(settings, weeks: suites.map(CourseWeek.init), ownDues: ownDues)
     units = settings.units(among: suites)
   }
 
@@ -127,7 +130,9 @@ package struct StudentSettings {
   }
 
   /// The total that the student's test results would give, the due dates, and the late policy.
-  package func lines(for report: StatusReport, now: Date = Date()) -> [String] {
+  ///
+  /// - Parameter marks: The points that the student may see in work that a person marks, in hundredths, by assignment.
+  package func lines(for report: StatusReport, marks: [String: Int] = [:], now: Date = Date()) -> [String] {
     guard exists else { return [] }
     let total = CourseTotal(schedule)
     let sum = Decimals.text(hundredths: totalHundredths(in: report))
@@ -145,7 +150,7 @@ package struct StudentSettings {
         separator: ", ")
       lines.append("  Bonus points do not count in \(names).")
     }
-    return (lines + dueLines(for: report, now: now) + lateLines).map(\.localized)
+    return (lines + dueLines(for: report, marks: marks, now: now) + lateLines).map(\.localized)
   }
 
   /// The course total that the student's test results would give, in hundredths of a point.
@@ -167,12 +172,11 @@ package struct StudentSettings {
     return open.first { $0.maxPoints > 0 } ?? open.first
   }
 
-  private func dueLines(for report: StatusReport, now: Date) -> [Text] {
+  private func dueLines(for report: StatusReport, marks: [String: Int], now: Date) -> [Text] {
     let rows = schedule.assignmentsWithPoints.filter { $0.rules.due != nil || $0.scope.assignment != nil }.map
     { item in
-      let earned =
-        item.kind == .marked
-        ? "–" : Decimals.text(hundredths: report.requiredHundredths(of: item.stages))
+      let hundredths = item.kind == .marked ? marks[item.name] : report.requiredHundredths(of: item.stages)
+      let earned = hundredths.map(Decimals.text(hundredths:)) ?? "–"
       let work = [item.name] + (item.scope.stages ?? [])
       let bonus = report.weeks.flatMap(\.stages).filter { item.stages.contains($0.stage.id) }.map(
         \.hundredths)

@@ -8,7 +8,6 @@ import Settings
 import SharedRecords
 
 extension Decision {
-  private var schedule: Schedule { open.schedule(with: item.scope.week) }
   private var timeZone: TimeZone { schedule.settings.timeZone }
 
   /// Gives more time.
@@ -27,8 +26,9 @@ extension Decision {
       return try grant(in: [item.scope], of: assignments, due: due, seconds: seconds)
     }
     let date = try open.date(text, option: "give a duration such as \"2 days\", a date, or none: ")
+    let namesZone = TypedDate.namesZone(text)
     guard let first = dues.first else {
-      return try grant(in: [item.scope], of: assignments, due: date, seconds: nil) + [
+      return try grant(in: [item.scope], of: assignments, due: date, namesZone: namesZone, seconds: nil) + [
         "\(item.name) has no due date, so this extension has no effect until \(SettingsFile.name) sets one."
       ]
     }
@@ -39,10 +39,12 @@ extension Decision {
     }
     // The assignment is fixed now, so that the extension stays with it when due dates move.
     let chosen = assignments.filter { $0.rules.due == extended }
-    return try grant(in: chosen.map(\.scope), of: chosen, due: date, seconds: nil)
+    return try grant(in: chosen.map(\.scope), of: chosen, due: date, namesZone: namesZone, seconds: nil)
   }
 
-  private func grant(in scopes: [Scope], of assignments: [GradeItem], due: Date?, seconds: Int?) throws
+  private func grant(
+    in scopes: [Scope], of assignments: [GradeItem], due: Date?, namesZone: Bool = false, seconds: Int?
+  ) throws
     -> [String]
   {
     let schedule = schedule
@@ -50,10 +52,13 @@ extension Decision {
     let words = due.map { "due \(TimeWords.text($0, in: timeZone))" } ?? "due with the class"
     var changed: Set<String> = []
     for scope in scopes {
+      var basis = basis(of: scope)
+      if namesZone { basis.timeZone = nil }
       let new = students.map(\.id).filter { id in
         assignments.filter { $0.overlaps(scope) }.contains { assignment in
-          let standing = schedule.standingExtensions(of: assignment, among: before[id] ?? []).map(\.element)
-            .filter { $0.scope != .course }
+          let all = schedule.standingExtensions(of: assignment, among: before[id] ?? [])
+          guard all.unclear.isEmpty else { return true }
+          let standing = all.clear.map(\.element).filter { $0.scope != .course }
           guard let due else { return !standing.isEmpty }
           return !standing.contains {
             $0.scope == scope && $0.seconds == seconds && $0.dueMilliseconds == due.milliseconds
@@ -62,7 +67,8 @@ extension Decision {
       }
       changed.formUnion(new)
       try gradebook.extend(
-        new, in: scope, dueMilliseconds: due?.milliseconds, seconds: seconds, words: words, reason: reason)
+        new, in: scope, basis: basis, dueMilliseconds: due?.milliseconds, seconds: seconds, words: words,
+        reason: reason)
     }
     let after = Dictionary(grouping: try gradebook.extensions(), by: \.student)
     var longer: Set<String> = []

@@ -5,20 +5,43 @@ import Settings
 
 extension Decision {
   /// Adds or subtracts points.
-  package func adjust(by hundredths: Int, isForced: Bool = false) throws -> [String] {
+  ///
+  /// - Parameter replacesHeld: Whether this takes the place of the adjustments that hold the grade.
+  package func adjust(by hundredths: Int, isForced: Bool = false, replacesHeld: Bool = false) throws
+    -> [String]
+  {
     try requirePlausible(hundredths, isForced: isForced)
+    let held = try heldAdjustments()
+    guard held.isEmpty || replacesHeld else {
+      throw UsageError(
+        "an earlier adjustment holds \(item.name) for \(held.keys.sorted().abbreviated()), so nothing changed. "
+          + "Settle that first. See: lab gradebook held\(open.option)")
+    }
+    let basis = basis(of: item.scope)
     var repeated: Set<String> = []
-    for earlier in try gradebook.adjustments() where earlier.scope == item.scope {
+    for earlier in try gradebook.adjustments() where earlier.scope == item.scope && !replacesHeld {
       if earlier.hundredths == hundredths, earlier.reason == reason { repeated.insert(earlier.student) }
       // The opposite undoes it.
       if earlier.hundredths == -hundredths { repeated.remove(earlier.student) }
     }
     let ids = students.map(\.id)
-    try gradebook.adjust(
-      ids.filter { !repeated.contains($0) }, in: item.scope, hundredths: hundredths, reason: reason)
+    let new = ids.filter { replacesHeld ? held[$0] != nil : !repeated.contains($0) }
+    try gradebook.inOneTransaction {
+      for (student, own) in held.sorted(by: { $0.key < $1.key }) {
+        for (work, earlier) in own {
+          try gradebook.adjust(
+            [student], in: work.scope, basis: work.basis, hundredths: -earlier, reason: reason)
+        }
+      }
+      if hundredths != 0 {
+        try gradebook.adjust(new, in: item.scope, basis: basis, hundredths: hundredths, reason: reason)
+      }
+    }
     var lines = unchanged(
-      ids.filter(repeated.contains),
-      "they have this adjustment already. To add it again, give another reason")
+      ids.filter { !new.contains($0) },
+      replacesHeld
+        ? "no adjustment holds their grade"
+        : "they have this adjustment already. To add it again, give another reason")
     let rows = try rows()
     let fixed = rows.filter { $0.pieces(of: item).allSatisfy(\.isFixed) }.map(\.student.id)
     if !fixed.isEmpty {
@@ -35,6 +58,21 @@ extension Decision {
       )
     }
     return try lines + status()
+  }
+
+  /// The adjustments that hold the students' grades, by student.
+  private func heldAdjustments() throws -> [String: [(work: DecidedWork, hundredths: Int)]] {
+    try rows().reduce(into: [:]) { held, row in
+      var listed: Set<UnclearDecision> = []
+      // One adjustment can hold several parts.
+      for piece in row.pieces(of: item) {
+        for decision in piece.unclearDecisions where !listed.contains(decision) {
+          guard case .adjustment(let hundredths) = decision.content else { continue }
+          held[row.student.id, default: []].append((decision.work, hundredths))
+        }
+        listed.formUnion(piece.unclearDecisions)
+      }
+    }
   }
 
   /// Sets the grade, so that submissions, adjustments and lateness no longer change it.
@@ -55,7 +93,11 @@ extension Decision {
     return try record(skipping: isExcuse ? "they are not excused" : "the grade is not set" + hint) {
       student, current in
       let parts = zip(item.parts, current).filter { _, decision in
-        if case .set = decision?.kind { !isExcuse } else { isExcuse && decision?.kind == .excused }
+        if case .set = decision?.override.kind {
+          !isExcuse
+        } else {
+          isExcuse && decision?.override.kind == .excused
+        }
       }
       let scopes = parts.count == item.parts.count ? [item.scope] : parts.map(\.0.scope)
       return scopes.map { Override(student: student, scope: $0, kind: .cleared, reason: reason) }
@@ -80,24 +122,32 @@ extension Decision {
     try record(skipping: "this is decided already") { student, current in
       var new = Override(student: student, scope: item.scope, kind: kind, reason: reason)
       if case .set = kind, item.kind == .marked { new.maxPoints = item.maxPoints }
-      return current.allSatisfy { $0?.says(theSameAs: new) == true } ? [] : [new]
+      return current.allSatisfy { $0?.isClear == true && $0?.override.says(theSameAs: new) == true }
+        ? [] : [new]
     }
   }
 
   /// - Parameter decide: Gives a student's new overrides, from the one that applies in each part of the item now.
-  private func record(skipping words: String, _ decide: (String, [Override?]) -> [Override]) throws
+  private func record(
+    skipping words: String, _ decide: (String, [(override: Override, isClear: Bool)?]) -> [Override]
+  ) throws
     -> [String]
   {
     let overrides = Dictionary(grouping: try gradebook.overrides().filter(\.kind.decidesGrade), by: \.student)
+    let schedule = schedule
     let new = students.flatMap { student in
-      decide(
-        student.id, item.parts.map { part in overrides[student.id]?.last { $0.scope.applies(to: part) } })
+      let current = item.parts.map { part in
+        schedule.assignments.first { $0.parts.contains(part) }.flatMap {
+          schedule.gradeDecision(in: part, of: $0, among: overrides[student.id] ?? [])
+        }
+      }
+      return decide(student.id, current)
     }
     return try record(new, skipping: words)
   }
 
   private func record(_ new: [Override], skipping words: String) throws -> [String] {
-    try gradebook.record(new)
+    try open.record(new)
     let recorded = Set(new.map(\.student))
     return try unchanged(students.map(\.id).filter { !recorded.contains($0) }, words)
       + (students.count == 1

@@ -36,7 +36,7 @@ extension Decision {
         earlier.last { $0.scope.applies(to: part) }?.kind ?? .choice(digest: nil) != new.kind
       }
     }
-    try gradebook.record(new)
+    try open.record(new)
     return try unchanged(
       new.isEmpty ? [student.id] : [], word == nil ? "no submission was chosen" : "it is chosen already")
       + status()
@@ -47,22 +47,26 @@ extension Decision {
     let date = try open.date(text)
     let all = try open.submissions(of: student, for: item)
     let own = all.filter { $0.digest.hasPrefix(digest ?? "") && $0.id == number ?? $0.id }
-    guard
-      !own.contains(where: { $0.timeSource == .instructor && $0.receivedMilliseconds == date.milliseconds })
-    else {
+    let timeZone = open.settings.settings.timeZone
+    let assumedZone = TypedDate.namesZone(text) ? nil : timeZone
+    let isSet = own.contains {
+      $0.timeSource == .instructor && $0.receivedMilliseconds == date.milliseconds
+        && $0.timeZone == assumedZone
+    }
+    guard !isSet else {
       return try unchanged([student.id], "a submission has this time already") + status()
     }
     let held = try rows().first?.cells[0].untimed.first(where: own.contains)
     guard let submission = held ?? own.max(by: { $0.id < $1.id }) else {
       throw noSubmission(isNamed: digest != nil || number != nil)
     }
-    let timeZone = open.settings.settings.timeZone
     let words =
       "\(submission.source): received \(TimeWords.text(date, in: timeZone)); "
       + "before: \(ReceivedTime(of: submission).description(in: timeZone))"
     for part in Self.file(of: submission, among: all) {
       try gradebook.correctTime(
-        of: part, toMilliseconds: date.milliseconds, source: .instructor, words: words, reason: reason)
+        of: part, toMilliseconds: date.milliseconds, source: .instructor, timeZone: assumedZone, words: words,
+        reason: reason)
     }
     return try [words] + status()
   }
@@ -76,7 +80,7 @@ extension Decision {
       $0.versionDoubts.map(\.submission) + $0.contractDoubts.map(\.submission)
     }
     let failed = Set(doubted.map(\.digest))
-    try gradebook.record(
+    try open.record(
       failed.sorted().map {
         Override(student: student.id, scope: item.scope, kind: .accepted(digest: $0), reason: reason)
       })
@@ -94,7 +98,7 @@ extension Decision {
     let accepted = try gradebook.overrides().filter { $0.student == student.id && item.overlaps($0.scope) }
       .acceptedDigests
     if !accepted.isEmpty {
-      try gradebook.record([
+      try open.record([
         Override(student: student.id, scope: item.scope, kind: .accepted(digest: nil), reason: reason)
       ])
     }

@@ -1,7 +1,9 @@
+import Foundation
 import GradePolicy
 import GradebookDatabase
 import Platform
 import Settings
+import SharedRecords
 
 /// What the instructor decides about some students' work, and why.
 ///
@@ -21,6 +23,10 @@ package struct Decision {
   }
 
   var gradebook: Gradebook { open.gradebook }
+  var schedule: Schedule { open.schedule(with: item.scope.week) }
+
+  /// What a decision is about if it is made now.
+  func basis(of scope: Scope) -> DecisionBasis { schedule.basis(of: scope, at: Date()) }
 
   /// The students in a sentence.
   var subject: String { students.count == 1 ? students[0].id : students.count.counted("student") }

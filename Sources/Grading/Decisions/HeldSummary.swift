@@ -40,11 +40,17 @@ public struct HeldSummary {
         }
       }
       let count = Set(holds.map(\.path)).count + untimed.count + failed.count + mismatched.count
-      guard count > 0 else { continue }
+      let decisions = grades.schedule.assignments(in: item).map {
+        HeldDecisions(in: $0, of: grades, option: option)
+      }
+      let counts = [(count, "file"), (decisions.reduce(0) { $0 + $1.count }, "decision")]
+      let subjects = counts.filter { $0.0 > 0 }.map { $0.counted($1) }
+      guard !subjects.isEmpty else { continue }
       let held = grades.rows.count { $0.cells[index].state == .held }
       lines.append(
-        "Held in \(item.name): \(count.counted("file")). "
-          + "Exports leave \(held.counted("grade")) empty until you decide.")
+        "Held in \(item.name): \(subjects.joined(separator: ", ")). "
+          + "Exports leave out \(held.counted("grade")) until you decide.")
+      lines += decisions.flatMap(\.lines)
       var listedInItem: Set<[String]> = []
       for hold in holds {
         // A file is held in each week of its assignment, and a file for a whole week in each of its assignments.
@@ -69,7 +75,11 @@ public struct HeldSummary {
         untimed.filter { $0.timeSource == .canvasLate }, "Canvas marks these as late, by an unknown amount",
         names: names)
       add(
-        untimed.filter { $0.timeSource != .canvasLate },
+        untimed.filter { $0.timeZone != nil },
+        "These may be late: their times were read in another time zone than \(grades.settings.timeZone.identifier)",
+        names: names)
+      add(
+        untimed.filter { $0.timeSource != .canvasLate && $0.timeZone == nil },
         "These may be late: they have only the time of a download, copy or clone", names: names)
     }
   }
@@ -132,7 +142,7 @@ public struct HeldSummary {
     let student = doubt.submission.student
     lines += [
       "", "  \(names[student] ?? student): \(doubt.submission.source)",
-      "    It fails with your \(doubt.files.joined(separator: ", ")), and was written for another version.",
+      "    It loses points with your \(doubt.files.joined(separator: ", ")), and was written for another version.",
       "    Make your change compatible and grade again, or grade a corrected file. Or:",
       "    keep the result:  lab gradebook accept \(student.asShellWord) \(item.name)\(option) --reason \"…\"",
     ]

@@ -39,7 +39,7 @@ extension OpenGradebook {
         Dictionary(roster.map { ($0.id, $0.team) }) { $1 }, for: item, reason: "marked in \(path)",
         in: gradebook)
     }
-    try gradebook.record(new)
+    try record(new)
     try gradebook.remember([InputFile.input(at: path, content: content, kind: InputFile.marks)])
 
     let rows = try grades(of: item).rows
@@ -99,6 +99,16 @@ extension OpenGradebook {
     guard !students.isEmpty else { return "Nothing is recorded under the name \(old), so nothing changed." }
     try gradebook.renameAssignment(old, to: new.name, reason: reason)
     return "The records of \(Set(students).count.counted("student")) in \(old) now belong to \(new.name)."
+  }
+
+  /// Lets students who have joined `lab serve` see their marks, and returns the line to print.
+  package func releaseMarks(of item: GradeItem) throws -> String {
+    precondition(item.kind == .marked)
+    if try !gradebook.assignmentsWithReleasedMarks().contains(item.name) {
+      try gradebook.releaseMarks(in: item.scope)
+    }
+    return
+      "Students who have joined lab serve now see their mark and comment for \(item.name), also after later imports."
   }
 
   func requireMarked(_ item: GradeItem) throws {

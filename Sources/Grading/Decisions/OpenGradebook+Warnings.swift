@@ -27,8 +27,11 @@ extension OpenGradebook {
   }
 
   /// For each assignment in the columns that has outdated grades: whose they are, why, and the command that grades them again.
+  ///
+  /// - Parameter isRegrading: Whether a server is doing that, so that only released results need a command.
   package func outdatedWarnings(
-    in grades: ClassGrades, where isIncluded: (OutdatedResult) -> Bool = { _ in true }
+    in grades: ClassGrades, isRegrading: Bool = false,
+    where isIncluded: (OutdatedResult) -> Bool = { _ in true }
   ) -> [String] {
     let assignments = grades.schedule.assignments.filter { item in
       grades.columns.contains { item.overlaps($0.scope) }
@@ -38,7 +41,9 @@ extension OpenGradebook {
         (id: $0.student.id, results: $0.pieces(of: item).flatMap(\.grade.outdated).filter(isIncluded))
       }
       .filter { !$0.results.isEmpty }
-      return rows.isEmpty ? nil : warning(about: Set(rows.flatMap(\.results)), of: rows.map(\.id), in: item)
+      return rows.isEmpty
+        ? nil
+        : warning(about: Set(rows.flatMap(\.results)), of: rows.map(\.id), in: item, isRegrading: isRegrading)
     }
     do { _ = try privateScenarios() } catch {
       return warnings + [
@@ -49,15 +54,18 @@ extension OpenGradebook {
   }
 
   /// Says why some students' results in an assignment are outdated, and what to do.
-  package func warning(about results: Set<OutdatedResult>, of students: [String], in item: GradeItem)
+  package func warning(
+    about results: Set<OutdatedResult>, of students: [String], in item: GradeItem, isRegrading: Bool = false
+  )
     -> String
   {
     let cause = results.contains { $0.cause == .checks } ? "the checks have changed" : "lab has changed"
     let mark = results.allSatisfy(\.withholdsPoints) ? "" : " (*)"
     let command = "lab grade \(item.scope.option)\(option)"
+    let regrading = isRegrading ? "This server is grading them again." : "To grade again: \(command)"
     let advice =
       results.contains(where: \.isReleased)
-      ? "To replace released results: \(command) --rejudge \"why\"" : "To grade again: \(command)"
+      ? "To replace released results: \(command) --rejudge \"why\"" : regrading
     return
       "\(item.name): \(students.count.counted("outdated result"))\(mark), because \(cause): \(students.abbreviated(to: 3))\n  \(advice)"
   }
@@ -81,7 +89,7 @@ extension OpenGradebook {
     guard !students.isEmpty else { return [] }
     let weeks = suites.map(CourseWeek.init)
     let starts = try gradebook.allSettings().compactMap { text in
-      (try? CourseSettings(text, file: SettingsFile.name, course: weeks)).flatMap {
+      storedSettings(text).flatMap {
         Schedule($0, weeks: weeks).assignments.first?.rules.due
       }
     }

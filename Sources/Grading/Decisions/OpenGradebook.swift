@@ -45,6 +45,8 @@ package struct OpenGradebook: Sendable {
     schedule = Schedule(settings.settings, weeks: suites.map(CourseWeek.init))
     checks = try CurrentChecks(
       of: suites, adding: try? PrivateScenarios(beside: gradebook, course: suites), program: program)
+    // Without all of the course's units, the bases would lack stages.
+    if brokenExercises.isEmpty, !allowsMissingNames { try completeOlderDecisions(in: gradebook) }
     guard warns else { return }
     for warning in try settings.settings.warnings + warningsAboutRecords() {
       Screen.warn(Text(verbatim: warning))
@@ -111,6 +113,20 @@ package struct OpenGradebook: Sendable {
     .only(item)
   }
 
+  /// Records overrides with what they are about, all or none.
+  func record(_ overrides: [Override]) throws {
+    let now = Date()
+    let scopes = Set(overrides.map(\.scope))
+    let bases = Dictionary(
+      uniqueKeysWithValues: scopes.map { ($0, schedule(with: $0.week).basis(of: $0, at: now)) })
+    try gradebook.record(
+      overrides.map { override in
+        var described = override
+        described.basis = bases[override.scope]
+        return described
+      })
+  }
+
   /// How the scenarios of an item's weeks ended, by the digest of the submission.
   package func scores(of item: GradeItem) throws -> [String: [ScenarioRecord]] {
     try item.weeks.reduce(into: [:]) { $0.merge(try gradebook.countingScores(week: $1), uniquingKeysWith: +) }
@@ -121,7 +137,7 @@ package struct OpenGradebook: Sendable {
     try item.weeks.flatMap { try gradebook.submissions(week: $0, student: student.id) }
       .filter { item.overlaps($0.scope) }.sorted {
         ($0.receivedMilliseconds, $0.id) < ($1.receivedMilliseconds, $1.id)
-      }
+      }.inOrderOfArrival
   }
 
   /// The course's schedule; for a week that is not part of the course, one with that week alone.

@@ -58,10 +58,23 @@ package struct GradebookOutputs {
       throw UsageError("--worksheet requires --export moodle")
     }
     let grades = try gradesForOutput()
+    var count = grades.rows.count
+    func withoutEmptyCells(_ write: (ClassGrades) -> ExportedFile) throws -> ExportedFile {
+      let all = forPlatform(grades)
+      let kept = try all.withoutEmptyCells(hasExcuses: format == .canvas) {
+        "lab gradebook --export \(format) \($0.name).csv \($0.scope.option)\(open.option)"
+      }
+      count = kept.rows.count
+      var file = write(kept)
+      let unknown = all.unknownWarnings(
+        "The file leaves these out, so the platform keeps what it has for them.")
+      file.warnings = unknown + (format == .canvas ? [] : all.excusedWarning) + file.warnings
+      return file
+    }
     let exported: ExportedFile
     switch format {
     case .csv: exported = grades.commaSeparated()
-    case .canvas: exported = forPlatform(grades).canvas()
+    case .canvas: exported = try withoutEmptyCells { $0.canvas() }
     case .nbgrader: exported = forPlatform(grades).nbgrader()
     case .json: exported = try grades.json()
     case .moodle:
@@ -69,7 +82,7 @@ package struct GradebookOutputs {
         exported = try MoodleWorksheet(Roster.contents(ofFile: worksheet), name: worksheet).filled(
           with: grades, item: neededItem("--worksheet"), scales: scales)
       } else {
-        exported = forPlatform(grades).moodle()
+        exported = try withoutEmptyCells { $0.moodle() }
       }
     case .gradescope, .autolab:
       return try exportEach(format, grades, to: file, student: student)
@@ -80,7 +93,7 @@ package struct GradebookOutputs {
     try write(Data(exported.text.utf8), to: file)
     for warning in exported.warnings { Screen.warn(Text(verbatim: warning)) }
     if worksheet != nil { Screen.note(Text(verbatim: MoodleWorksheet.uploadAdvice)) }
-    try done("\(grades.rows.count.countedWithVerb("student")) in \(file).", format.rawValue)
+    try done("\(count.countedWithVerb("student")) in \(file).", format.rawValue)
   }
 
   /// Without the assignments that are not due yet: a platform would show their zeros to the students.
@@ -106,9 +119,11 @@ package struct GradebookOutputs {
     func data(_ feedback: StudentFeedback) throws -> Data {
       format == .gradescope ? try feedback.gradescope() : Data((try feedback.autolab() + "\n").utf8)
     }
+    let known = Set(
+      grades.rows.filter { $0.cells[0].state == .graded && $0.isComplete(in: item) }.map(\.student.id))
     if let student = try student.map(open.student) {
       guard let feedback = try feedback(grades, item).first(where: { $0.student == student }),
-        feedback.grade.state == .graded
+        known.contains(student.id)
       else {
         throw UsageError(
           "\(student.id) has no grade in \(item.name). See why: lab gradebook \(student.id.asShellWord)\(open.option)"
@@ -118,7 +133,7 @@ package struct GradebookOutputs {
       if format == .autolab { warnAboutAutolab([feedback]) }
       return try done("The result of \(student.id) is in \(file).", format.rawValue)
     }
-    let graded = try feedback(grades, item).filter { $0.grade.state == .graded }
+    let graded = try feedback(grades, item).filter { known.contains($0.student.id) }
     try makeFolder(file)
     for feedback in graded {
       try write(data(feedback), to: "\(file)/\(feedback.student.id.asFileName).json")
@@ -154,7 +169,6 @@ package struct GradebookOutputs {
     let folder = PlagiarismFolder(folder: URL(fileURLWithPath: path))
     let (count, commands) = try folder.write(
       grades, item: item, from: open.gradebook, starter: provided.files)
-    try provided.warnOfUndeclaredUses(in: grades, item: item, from: open.gradebook)
     try done("\(count.countedWithVerb("submission")) in \(path). Compare them with:", "JPlag")
     for command in commands { Screen.say(verbatim: command) }
   }

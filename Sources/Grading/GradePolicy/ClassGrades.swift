@@ -88,6 +88,13 @@ public struct ClassGrades: Sendable {
     return grades
   }
 
+  /// The grades of the students at some positions.
+  package func only(rows positions: [Int]) -> ClassGrades {
+    var grades = self
+    grades.rows = positions.map { rows[$0] }
+    return grades
+  }
+
   public func row(of student: String) -> Row? { rows.first { $0.student.id == student } }
 }
 

@@ -30,6 +30,8 @@ public struct Grade: Sendable, Equatable {
     case toolchain
     /// The code fails with the course's contract, and was written for another one.
     case contract
+    /// The settings have changed so that a decision of the instructor is no longer clear.
+    case decision
   }
 
   /// A part of the points, and why.

@@ -27,6 +27,7 @@ public struct GradeChanges: Sendable {
   /// The name of a student's total.
   public static let total: String = "total"
   private static let unknown: String = "–"
+  private static let dropped: String = "no longer counts"
 
   /// The students with changed grades, in the order of the class.
   public private(set) var students: [(row: ClassGrades.Row, entries: [Entry])] = []
@@ -39,17 +40,17 @@ public struct GradeChanges: Sendable {
   ///
   /// - Parameters:
   ///   - unlisted: The same class's grades in weeks that are not part of the course.
-  ///   - formerNames: The weeks and assignments that the settings may have dropped since.
+  ///   - formerItems: The weeks and assignments that the settings may have dropped since.
   public init(
     _ grades: ClassGrades, unlisted: [ClassGrades], since reported: [String: [String: ReportedGrade]],
-    formerNames: [String] = []
+    formerItems: [GradeItem] = []
   ) {
     let schedule = grades.schedule
     let listed =
       schedule.assignments.filter { item in !schedule.weeks.contains { $0.name == item.name } }
       + schedule.weeks
     let items = listed + unlisted.flatMap(\.columns)
-    let dropped = formerNames.filter { name in !items.contains { $0.name == name } }
+    let dropped = formerItems.filter { former in !items.contains { $0.name == former.name } }
     // Where assignments make the total, weeks are only recorded, in case the settings go back to them.
     let hidden =
       schedule.isByAssignment
@@ -78,7 +79,10 @@ public struct GradeChanges: Sendable {
         if old[item.name] == nil { first.append(entry) } else { changed.append(entry) }
         if old[item.name] == nil, grade.state == .excused { isNewlyExcused = true }
       }
-      changed += dropped.compactMap { compare($0, nil, Self.unknown, isKnown: false) }
+      changed += dropped.compactMap { former in
+        let hasOtherName = items.contains { $0.overlaps(former.scope) }
+        return compare(former.name, nil, hasOtherName ? Self.unknown : Self.dropped, isKnown: false)
+      }
       let value = row.total.map(Decimals.text(hundredths:))
       let awaitsRegrade = row.cells.contains(where: \.awaitsRegrade)
       let total = awaitsRegrade ? nil : compare(Self.total, nil, value ?? Self.unknown, isKnown: value != nil)

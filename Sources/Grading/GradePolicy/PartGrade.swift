@@ -19,8 +19,14 @@ public struct PartGrade: Sendable, Equatable {
   public var weakerLater: Submission?
   /// A submission that would give more points than the one that counts.
   public var better: Submission?
-  /// Whether a submission that is not graded yet counts instead if it gives more points.
-  public var mayRise: Bool = false
+  /// The submissions of which the one with the most points counts.
+  public var candidates: [Submission] = []
+  /// Whether all of the student's submissions have catch-up code for all of its stages.
+  public var hasOnlyProvidedCode: Bool = false
+  /// Those of the candidates that the grade waits for, although another one is graded.
+  public var awaited: [Submission] = []
+  /// The instructor's decisions that hold the grade.
+  package var unclearDecisions: [UnclearDecision] = []
   /// Whether the instructor set the grade or excused the student, so that nothing else changes it.
   public var isFixed: Bool = false
   /// The submissions that may count, and whose failure may be due to the grader's toolchain.

@@ -82,6 +82,8 @@ public struct OpenAttempt: Sendable, Equatable {
 public struct AttemptEnd: Sendable, Equatable, Codable {
   /// The outcome where what was handed in could not be taken in: there is nothing that could be graded.
   public static let refused = "refused"
+  /// The outcome of code that does not build.
+  public static let didNotBuild: String = "didNotBuild"
 
   /// As in `lab test`: "passed", "failed", "didNotBuild", "labError", …; or `refused`.
   public var outcome: String

@@ -8,6 +8,7 @@ public struct Change: Sendable, Equatable {
     case removed, assigned, held, resolved, corrected
     case overridden, accommodated, renamed, withdrawn
     case teamed = "team"
+    case handedOut = "handed out"
     /// The effect of other changes on a grade.
     case grade
   }

@@ -65,6 +65,8 @@ public struct ClassRecords: Sendable {
   public var submissions: [Submission] = []
   /// The newest first. A stage counts from the first that has it.
   public var results: [Work: [Result]] = [:]
+  /// For files whose contract now differs from the course's, the results from when it did not. The newest is first.
+  public var resultsWithOwnContract: [Work: [Result]] = [:]
   /// What was tried and ended with an error in lab. It matters only for a stage without a result.
   public var labErrors: Set<Work> = []
   public var extensions: [Extension] = []
@@ -101,26 +103,35 @@ public struct ClassRecords: Sendable {
 extension Gradebook {
   /// Reads what the points of the class are computed from.
   ///
-  /// - Parameter rejudgings: Those to treat as applied, to see what they would change.
-  public func classRecords(assuming rejudgings: [Rejudging] = []) throws -> ClassRecords {
-    var records = ClassRecords()
-    records.students = try students()
-    records.extensions = try extensions()
-    records.adjustments = try adjustments()
-    records.overrides = try overrides()
-    records.holds = try holds()
-    records.releasedStages = try releasedStageIDs()
-    try read { database in
-      let sql = "SELECT * FROM correctedSubmission ORDER BY receivedMilliseconds, id"
-      records.submissions = try Row.fetchAll(database, sql: sql).map(Submission.init)
+  /// - Parameters:
+  ///   - student: The id of the only student to read; nil for the whole class.
+  ///   - rejudgings: Those to treat as applied, to see what they would change.
+  public func classRecords(of student: String? = nil, assuming rejudgings: [Rejudging] = []) throws
+    -> ClassRecords
+  {
+    let own = student == nil ? "1" : "student = ?"
+    let ownDigests = student == nil ? "1" : "digest IN (SELECT digest FROM submission WHERE student = ?)"
+    let arguments = StatementArguments([student].compactMap(\.self))
+    return try read { database in
+      var records = ClassRecords()
+      records.students = try student.map { [Student(id: $0)] } ?? students()
+      records.extensions = try extensions()
+      records.adjustments = try adjustments()
+      records.overrides = try overrides()
+      records.holds = try holds()
+      records.releasedStages = try releasedStageIDs()
+      let sql = "SELECT * FROM correctedSubmission WHERE \(own) ORDER BY receivedMilliseconds, id"
+      records.submissions = try Row.fetchAll(database, sql: sql, arguments: arguments).map(Submission.init)
       records.starters = try Self.starters(in: database)
-      records.catchUpStages = try CatchUpMarker.all(in: database)
-      for row in try Row.fetchAll(database, sql: "SELECT digest, version FROM sourceVersion") {
+      records.catchUpStages = try Self.catchUpStages(where: ownDigests, arguments, in: database)
+      for row in try Row.fetchAll(
+        database, sql: "SELECT digest, version FROM sourceVersion WHERE \(ownDigests)", arguments: arguments)
+      {
         records.sourceVersions[row[0], default: []].append(row[1])
       }
-      try readResults(where: "1", [], assuming: rejudgings, into: &records, in: database)
+      try readResults(where: ownDigests, arguments, assuming: rejudgings, into: &records, in: database)
+      return records
     }
-    return records
   }
 
   /// Reads the results of some files again, without those of the rest of the class.
@@ -150,6 +161,15 @@ extension Gradebook {
         WHERE \(condition) AND rejudging = ? AND outcome <> 'labError' GROUP BY digest, onlyStages ORDER BY 1 DESC
         """, arguments + [rejudging.id], in: database)
       records.results.merge(newer) { $1 + $0 }
+    }
+    let withOwnContract = """
+      SELECT id FROM attempt JOIN attemptEnd ON attempt = id
+      WHERE \(condition) AND contractMismatch IS NULL AND outcome <> 'labError'
+        AND digest IN (SELECT digest FROM attempt JOIN attemptEnd ON attempt = id WHERE contractMismatch IS NOT NULL)
+      ORDER BY finishedMilliseconds DESC
+      """
+    if records.results.values.joined().contains(where: { $0.contractMismatch != nil }) {
+      records.resultsWithOwnContract.merge(try results(withOwnContract, arguments, in: database)) { $1 }
     }
     let ended = try Row.fetchAll(
       database,

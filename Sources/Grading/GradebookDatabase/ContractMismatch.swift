@@ -5,14 +5,9 @@ import GRDB
 public struct ContractMismatch: Sendable, Equatable, Codable {
   /// The names of the files that differ.
   public let files: [String]
-  /// The stages in which the code did not build, crashed, or sent a value that the contract does not allow.
-  public let brokenStages: [String]
 
   /// Creates the record.
-  public init(files: [String], brokenStages: [String]) {
-    self.files = files
-    self.brokenStages = brokenStages
-  }
+  public init(files: [String]) { self.files = files }
 }
 
 extension Row {

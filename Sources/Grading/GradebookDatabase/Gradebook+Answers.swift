@@ -23,7 +23,7 @@ extension Gradebook {
   /// Answers that it had before are ignored, because they come from an older file that is graded again.
   public func record(_ answers: FormAnswers, of submission: Submission) throws {
     guard try !read({ try Self.allAnswers(of: submission.id, in: $0) }).contains(answers) else { return }
-    try write(isDurable: false) { try Self.insert(answers, of: submission.id, in: $0) }
+    try write { try Self.insert(answers, of: submission.id, in: $0) }
   }
 
   /// The answers of a submission; nil if it had no form.

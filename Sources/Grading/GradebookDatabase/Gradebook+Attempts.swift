@@ -17,7 +17,7 @@ extension Gradebook {
   }
 
   package func begin(_ new: NewAttempt, isRegrade: Bool, by process: ProcessIdentity) throws -> AttemptStart {
-    try write(isDurable: false) { database in
+    try write { database in
       if !isRegrade, let before = try standing(like: new, in: database) { return .finishedBefore(before) }
       let open = try Self.open(like: new, in: database)
       if let running = open.first(where: { $0.process.isAlive }) {
@@ -42,7 +42,7 @@ extension Gradebook {
 
   /// Records how a scenario ended, as soon as it has.
   public func record(_ result: ScenarioRecord, attempt: OpenAttempt) throws {
-    try write(isDurable: false) { database in
+    try write { database in
       guard try !Self.hasEnded(attempt.id, in: database) else {
         throw GradebookError.refused("attempt \(attempt.identity) has ended; nothing can be added to it.")
       }

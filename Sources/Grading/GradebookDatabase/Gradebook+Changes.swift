@@ -12,6 +12,8 @@ public struct Extension: Sendable, Equatable {
   public var seconds: Int?
   public var reason: String
   public var who: String
+  /// What it was about; nil for an accommodation.
+  public var basis: DecisionBasis?
 
   package init(
     student: String, scope: Scope, dueMilliseconds: Int?, seconds: Int? = nil, reason: String, who: String
@@ -37,6 +39,8 @@ public struct Adjustment: Sendable, Equatable {
   public var reason: String
   public var who: String
   public var milliseconds: Int
+  /// What it was about.
+  public var basis: DecisionBasis?
 
   package init(
     student: String, scope: Scope, hundredths: Int, reason: String, who: String, milliseconds: Int
@@ -55,7 +59,8 @@ extension Gradebook {
   ///
   /// - Parameter words: the change as the log tells it.
   public func extend(
-    _ students: [String], in scope: Scope, dueMilliseconds: Int?, seconds: Int? = nil, words: String,
+    _ students: [String], in scope: Scope, basis: DecisionBasis? = nil, dueMilliseconds: Int?,
+    seconds: Int? = nil, words: String,
     reason: String
   ) throws {
     try write { database in
@@ -69,12 +74,15 @@ extension Gradebook {
             INSERT INTO extension (change, student, dueMilliseconds, seconds, isCumulative, week, assignment, stages)
             VALUES (?, ?, ?, ?, 1, ?, ?, ?)
             """, arguments: [change, student, dueMilliseconds, seconds] + scope.columns)
+        try basis?.insert(for: change, in: database)
       }
     }
   }
 
   /// Gives several students the same adjustment, all or none. Adjustments add up; one is taken back by its opposite.
-  public func adjust(_ students: [String], in scope: Scope, hundredths: Int, reason: String) throws {
+  public func adjust(
+    _ students: [String], in scope: Scope, basis: DecisionBasis? = nil, hundredths: Int, reason: String
+  ) throws {
     let points =
       "\(hundredths < 0 ? "−" : "+")\(Decimals.text(hundredths: abs(hundredths))) \(abs(hundredths) == 100 ? "point" : "points")"
     try write { database in
@@ -85,6 +93,7 @@ extension Gradebook {
           sql:
             "INSERT INTO adjustment (change, student, hundredths, week, assignment, stages) VALUES (?, ?, ?, ?, ?, ?)",
           arguments: [change, student, hundredths] + scope.columns)
+        try basis?.insert(for: change, in: database)
       }
     }
   }
@@ -100,6 +109,7 @@ extension Gradebook {
   public func extensions() throws -> [Extension] {
     try read { database in
       let (ids, names) = (try IDHistory(in: database), try IDHistory.ofAssignments(in: database))
+      let bases = try DecisionBasis.all(in: database)
       return try Row.fetchAll(
         database,
         sql: """
@@ -108,9 +118,11 @@ extension Gradebook {
           ORDER BY extension.id
           """
       ).map {
-        Extension(
+        var granted = Extension(
           student: ids.student(of: $0), scope: names.scope(of: $0), dueMilliseconds: $0["dueMilliseconds"],
           seconds: $0["seconds"], reason: $0["reason"], who: $0["who"])
+        granted.basis = bases[$0["change"]]
+        return granted
       }
     }
   }
@@ -119,6 +131,7 @@ extension Gradebook {
   public func adjustments() throws -> [Adjustment] {
     try read { database in
       let (ids, names) = (try IDHistory(in: database), try IDHistory.ofAssignments(in: database))
+      let bases = try DecisionBasis.all(in: database)
       return try Row.fetchAll(
         database,
         sql: """
@@ -126,10 +139,12 @@ extension Gradebook {
           FROM adjustment JOIN change ON change.id = adjustment.change ORDER BY adjustment.id
           """
       ).map {
-        Adjustment(
+        var adjustment = Adjustment(
           student: ids.student(of: $0), scope: names.scope(of: $0), hundredths: $0["hundredths"],
           reason: $0["reason"],
           who: $0["who"], milliseconds: $0["milliseconds"])
+        adjustment.basis = bases[$0["change"]]
+        return adjustment
       }
     }
   }

@@ -1,33 +1,16 @@
-import Dispatch
+import Foundation
 import GRDB
 import Platform
 import SQLiteSupport
 
-/// People copy the gradebook's file without its write-ahead log, so every write ends with a checkpoint.
 extension Gradebook {
-  private static let isInBatch: TaskLocal<Bool> = TaskLocal(wrappedValue: false)
-
-  static var defersCheckpoints: Bool { isInBatch.get() }
-
-  /// Runs many writes with one checkpoint at the end, because a checkpoint waits for the disk.
-  package func batchingWrites<Value>(_ body: () throws -> Value) rethrows -> Value {
-    defer { if !Self.defersCheckpoints { checkpoint() } }
-    return try Self.isInBatch.withValue(true, operation: body)
-  }
-
-  /// Makes the file complete without its write-ahead log.
-  package func checkpoint() {
-    if Self.hasChangesInLog(file) { pool.writeWithoutTransaction { $0.emptyWriteAheadLog() } }
-  }
-
-  /// Makes the file complete when an interrupt ends this process.
-  package func checkpointOnInterrupt() {
+  /// Keeps an interrupt from ending this process during a commit, so that the file can be copied without its journal.
+  package func finishWritesOnInterrupt() {
     Interrupt.beforeEnding {
       let isComplete = DispatchSemaphore(value: 0)
-      pool.asyncWriteWithoutTransaction { database in
-        database.emptyWriteAheadLog()
-        // The write lock is held until the process ends, so workers and other threads add nothing after the checkpoint.
-        try? database.execute(sql: "PRAGMA busy_timeout = 500; BEGIN IMMEDIATE")
+      queue.asyncWriteWithoutTransaction { database in
+        // The write lock is held until the process ends, so workers and other threads begin no further commit.
+        try? database.execute(sql: "PRAGMA busy_timeout = 2000; BEGIN IMMEDIATE")
         isComplete.signal()
         Interrupt.stopHereIfPending()
       }
@@ -37,12 +20,8 @@ extension Gradebook {
 
   /// Writes a consistent copy to a new file.
   package func backUp(toFile path: String) throws {
-    do { try pool.backUp(toFile: path) } catch let error as DatabaseError {
+    do { try queue.backUp(toFile: path) } catch let error as DatabaseError {
       throw GradebookError(error, file: file)
     }
-  }
-
-  static func hasChangesInLog(_ file: String) -> Bool {
-    ((try? FileStatus(atPath: (FileSystem.realPath(file) ?? file) + "-wal").size) ?? 0) > 0
   }
 }

@@ -63,7 +63,7 @@ extension Gradebook {
 
   /// Records a new or changed declaration.
   package func record(_ new: FileDeclaration) throws {
-    try write(isDurable: false) { try Self.insert(new, in: $0) }
+    try write { try Self.insert(new, in: $0) }
   }
 
   /// The digests of untouched starters.

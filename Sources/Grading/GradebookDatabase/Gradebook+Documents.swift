@@ -36,13 +36,20 @@ extension Gradebook {
   }
 
   /// Records that other settings are in use.
-  public func useSettings(_ text: String) throws {
+  ///
+  /// - Parameter renamed: The new names of the assignments that have kept their stages, by their former names.
+  public func useSettings(_ text: String, renaming renamed: [String: String] = [:]) throws {
     try write { database in
       guard try Self.latestSettings(in: database) != text else { return }
       let document = try document(text, kind: .settings, in: database)
       let change = try log(.settings, "the settings changed", in: database)
       try database.execute(
         sql: "INSERT INTO settingsUse (change, document) VALUES (?, ?)", arguments: [change, document])
+      for (old, new) in renamed.sorted(by: { $0.key < $1.key }) {
+        let change = try log(.settings, "the assignment \(old) is now \(new)", in: database)
+        try database.execute(
+          sql: "INSERT INTO assignmentRenaming VALUES (?, ?, ?)", arguments: [change, old, new])
+      }
     }
   }
 }

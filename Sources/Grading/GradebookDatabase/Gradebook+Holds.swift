@@ -11,7 +11,7 @@ extension Gradebook {
   ///
   /// - Parameter isSettled: Whether the intake looked at the file of an open hold, or made it irrelevant.
   public func replaceHolds(with held: [Hold], where isSettled: (Hold) -> Bool) throws {
-    try write(isDurable: false) { database in
+    try write { database in
       let open = try holds(.open, in: database)
       let current = Set(held)
       for (id, hold) in open where !current.contains(hold) && isSettled(hold) {

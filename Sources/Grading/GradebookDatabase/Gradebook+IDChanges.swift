@@ -45,8 +45,8 @@ extension Gradebook {
       try database.execute(
         sql: """
           INSERT OR IGNORE INTO submission
-            (change, student, week, assignment, stages, digest, receivedMilliseconds, source, dropped, timeSource)
-          SELECT :change, :new, week, assignment, stages, digest, receivedMilliseconds, source, dropped, timeSource
+            (change, student, week, assignment, stages, digest, receivedMilliseconds, source, dropped, timeSource, timeZone, receipt)
+          SELECT :change, :new, week, assignment, stages, digest, receivedMilliseconds, source, dropped, timeSource, timeZone, receipt
           FROM correctedSubmission WHERE student = :old ORDER BY id;
           -- A student who returns to an earlier id has withdrawn rows in place of the copies.
           INSERT INTO withdrawal (change, submission, isWithdrawn)

@@ -20,7 +20,7 @@ public struct InputFile: Sendable, Hashable {
 extension Gradebook {
   /// Remembers files that were read.
   public func remember(_ inputs: [InputFile]) throws {
-    try write(isDurable: false) { database in
+    try write { database in
       for input in inputs {
         try database.execute(
           sql: "INSERT OR IGNORE INTO inputFile (path, kind, digest) VALUES (?, ?, ?)",

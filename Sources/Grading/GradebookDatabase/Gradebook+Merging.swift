@@ -22,6 +22,10 @@ extension Gradebook {
       try String.fetchAll(
         $0, sql: "SELECT version FROM sourceVersion WHERE digest = ?", arguments: [attempt.attempt.digest])
     }
+    let copied = try read {
+      try String.fetchAll(
+        $0, sql: "SELECT stage FROM copiedStage WHERE digest = ?", arguments: [attempt.attempt.digest])
+    }
     let isStarter = try read(Self.starters).contains(attempt.attempt.digest)
     return AttemptFile(
       attempt: attempt,
@@ -34,6 +38,9 @@ extension Gradebook {
         new.sourceVersions = versions.isEmpty ? nil : versions
         new.answers = try answers(of: $0)
         new.isStarter = isStarter ? true : nil
+        new.receipt = $0.receipt
+        new.timeZone = $0.timeZone?.identifier
+        new.copiedStages = copied.isEmpty ? nil : copied
         return new
       })
   }
@@ -119,9 +126,10 @@ extension Gradebook {
         """, arguments: new.key + [new.digest, new.source])
     guard let known = row.map(Submission.init), let source = new.timeSource else { return false }
     if known.timeSource.isUncertain && !source.isUncertain {
-      _ = try correctTime(
-        of: known, new.receivedMilliseconds, source, words: "\(new.source): time from \(source.description)",
-        reason: "merged", in: database)
+      try correctTime(
+        of: known, toMilliseconds: new.receivedMilliseconds, source: source,
+        timeZone: new.timeZone.flatMap(TimeZone.init(identifier:)),
+        words: "\(new.source): time from \(source.description)", reason: "merged")
     }
     return true
   }

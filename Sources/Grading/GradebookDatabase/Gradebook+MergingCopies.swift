@@ -1,4 +1,5 @@
 import GRDB
+import SharedRecords
 
 /// What came of merging another copy of a gradebook.
 public struct MergeSummary: Sendable, Equatable {
@@ -16,7 +17,10 @@ extension Gradebook {
   /// A change that a person made, with the values of its own table.
   private struct Decision {
     var change: Change
-    let stages: String?
+    /// Nil unless it is an adjustment or an extension. Unlike the change, it follows a renaming.
+    let scope: Scope?
+    let basis: DecisionBasis?
+    let renaming: Renaming?
     let isCumulative: Bool?
     let hundredths: Int?
     let dueMilliseconds: Int?
@@ -48,28 +52,33 @@ extension Gradebook {
       }
       let known = Set(own.map(\.identity))
       let students = try String.fetchSet(database, sql: "SELECT student FROM studentEntry")
+      let renamings = try renamings()
       let extended = Dictionary(
         own.filter { $0.change.action == Change.Action.extended.rawValue }
-          .map { ([$0.change.student, $0.change.week], $0.change.milliseconds) }, uniquingKeysWith: max)
+          .map { ([$0.change.student, $0.scope?.week], $0.change.milliseconds) }, uniquingKeysWith: max)
       for decision in theirs where !known.contains(decision.identity) {
+        if let renaming = decision.renaming, renamings.contains(renaming) { continue }
+        let week = decision.scope?.week ?? decision.change.week
         let change = decision.change
         let action = Change.Action(rawValue: change.action)
         func leaveOut(_ reason: String) {
-          let subject = [change.student, change.week].compactMap { $0 }.joined(separator: " ")
+          let subject = [change.student, week].compactMap { $0 }.joined(separator: " ")
           summary.leftOut.append("\(change.action) \(subject): \(change.words) (\(reason))")
         }
-        if action != .adjusted && action != .extended {
+        guard let scope = decision.scope, action == .adjusted || action == .extended else {
           leaveOut("repeat it here")
-        } else if !weeks.contains(change.week ?? "") {
-          leaveOut("merge again with --week \(change.week ?? "")")
+          continue
+        }
+        if !weeks.contains(scope.week) {
+          leaveOut("merge again with --week \(scope.week)")
         } else if !students.contains(change.student ?? "") {
           leaveOut("this student is not in \(file)")
         } else if action == .extended, decision.replacesOthers,
-          extended[[change.student, change.week]] ?? .min > change.milliseconds
+          extended[[change.student, week]] ?? .min > change.milliseconds
         {
           leaveOut("\(file) has a newer extension")
         } else {
-          try insert(decision, in: database)
+          try insert(decision, about: scope, in: database)
           if action == .adjusted { summary.adjustments += 1 } else { summary.extensions += 1 }
         }
       }
@@ -94,11 +103,14 @@ extension Gradebook {
   /// The changes that a person made with a reason, oldest first.
   private static func decisions(in database: Database) throws -> [Decision] {
     let ids = try IDHistory(in: database)
+    let bases = try DecisionBasis.all(in: database)
     return try Row.fetchAll(
       database,
       sql: """
         SELECT change.*, hundredths, dueMilliseconds, seconds, isCumulative,
-          COALESCE(adjustment.stages, extension.stages) AS stages FROM change
+          COALESCE(adjustment.week, extension.week) AS ownWeek, COALESCE(adjustment.stages, extension.stages) AS ownStages,
+          COALESCE(adjustment.assignment, extension.assignment) AS ownAssignment, kind, old, new
+        FROM change LEFT JOIN renaming ON renaming.change = change.id
         LEFT JOIN adjustment ON adjustment.change = change.id LEFT JOIN extension ON extension.change = change.id
         WHERE action IN ('adjusted', 'extended', 'assigned', 'removed', 'applied', 'dropped', 'overridden', 'accommodated',
             'renamed', 'team')
@@ -106,17 +118,20 @@ extension Gradebook {
           OR change.id IN (SELECT change FROM holdEnd WHERE isAccepted)
         ORDER BY change.id
         """
-    ).map {
-      var change = Change($0)
+    ).map { row in
+      var change = Change(row)
       change.student = change.student.map { ids.current($0, asOf: change.id) }
+      let scope = (row["ownWeek"] as String?).map {
+        Scope(week: $0, assignment: row["ownAssignment"], stages: Scope.stages(in: row["ownStages"]))
+      }
       return Decision(
-        change: change, stages: $0["stages"], isCumulative: $0["isCumulative"], hundredths: $0["hundredths"],
-        dueMilliseconds: $0["dueMilliseconds"],
-        seconds: $0["seconds"])
+        change: change, scope: scope, basis: bases[change.id], renaming: Renaming(row),
+        isCumulative: row["isCumulative"],
+        hundredths: row["hundredths"], dueMilliseconds: row["dueMilliseconds"], seconds: row["seconds"])
     }
   }
 
-  private func insert(_ decision: Decision, in database: Database) throws {
+  private func insert(_ decision: Decision, about scope: Scope, in database: Database) throws {
     let change = decision.change
     try database.execute(
       sql: """
@@ -128,9 +143,9 @@ extension Gradebook {
         change.words,
         change.reason,
       ])
-    let shared: StatementArguments = [
-      database.lastInsertedRowID, change.student, change.week, change.assignment, decision.stages,
-    ]
+    let id = database.lastInsertedRowID
+    let shared: StatementArguments = [id, change.student] + scope.columns
+    try decision.basis?.insert(for: id, in: database)
     if let hundredths = decision.hundredths {
       try database.execute(
         sql:

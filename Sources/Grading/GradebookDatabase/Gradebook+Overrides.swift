@@ -36,6 +36,8 @@ public struct Override: Sendable, Equatable {
   public var maxPoints: Int?
   /// Whether it is a row of a table of marks.
   public var isImported: Bool = false
+  /// What it was about.
+  public var basis: DecisionBasis?
 
   /// Creates an override that is not recorded yet.
   public init(student: String, scope: Scope, kind: Kind, reason: String, who: String = "") {
@@ -67,6 +69,7 @@ extension Gradebook {
             override.isImported,
           ]
             + override.scope.columns)
+        try override.basis?.insert(for: change, in: database)
       }
     }
   }
@@ -75,6 +78,7 @@ extension Gradebook {
   public func overrides() throws -> [Override] {
     try read { database in
       let (ids, names) = (try IDHistory(in: database), try IDHistory.ofAssignments(in: database))
+      let bases = try DecisionBasis.all(in: database)
       return try Row.fetchAll(
         database,
         sql:
@@ -86,6 +90,7 @@ extension Gradebook {
           who: row["who"]
         )
         (override.maxPoints, override.isImported) = (row["maxPoints"], row["isImported"])
+        override.basis = bases[row["change"]]
         return override
       }
     }

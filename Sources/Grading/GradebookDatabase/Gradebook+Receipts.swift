@@ -24,7 +24,7 @@ extension Gradebook {
 
   /// Notes that the intake of an upload is complete.
   package func recordReceipt(number: Int64, receivedMilliseconds: Int) throws {
-    try write(isDurable: false) {
+    try write {
       try $0.execute(
         sql: "INSERT OR IGNORE INTO receipt VALUES (?, ?)", arguments: [number, receivedMilliseconds])
     }

@@ -2,6 +2,7 @@ import Foundation
 import GRDB
 import Platform
 import SQLiteSupport
+import SharedRecords
 
 /// A failing run of a submission that its student may see.
 public struct ReleasedRun: Sendable, Equatable {
@@ -86,5 +87,23 @@ extension Gradebook {
   /// The stages that are released for any attempt.
   public func releasedStageIDs() throws -> Set<String> {
     try read { try String.fetchSet($0, sql: "SELECT DISTINCT stage FROM releasedStage") }
+  }
+}
+
+extension Gradebook {
+  /// Lets students see their marks in an assignment that a person marks.
+  package func releaseMarks(in scope: Scope) throws {
+    try write { _ = try log(.released, student: nil, in: scope, "the marks", in: $0) }
+  }
+
+  /// The names of the assignments whose marks are released.
+  package func assignmentsWithReleasedMarks() throws -> Set<String> {
+    try read { database in
+      // A release of failing runs names only a week.
+      let releases = try Self.changes(
+        where: "student IS NULL AND assignment IS NOT NULL AND action = ?", [Change.Action.released.rawValue],
+        in: database)
+      return Set(releases.compactMap(\.assignment))
+    }
   }
 }

@@ -60,7 +60,7 @@ extension Gradebook {
     logging lines: [(student: String, scope: Scope, words: String, cause: String)],
     after last: inout LastReport
   ) throws {
-    try write(isDurable: false) { database in
+    try write { database in
       guard try Self.lastGrade(in: database) == last.lastGrade else { return }
       for line in lines {
         try log(.grade, student: line.student, in: line.scope, line.words, reason: line.cause, in: database)

@@ -10,7 +10,7 @@ extension Gradebook {
   /// The same files again are the same submission, received when they first came, unless others came in between.
   public func receive(_ new: NewSubmission) throws -> Submission {
     if let known = try read({ try Self.submission(like: new, in: $0) }) { return known }
-    return try write(isDurable: false) { database in try receive(new, in: database) }
+    return try write { database in try receive(new, in: database) }
   }
 
   func receive(_ new: NewSubmission, in database: Database) throws -> Submission {
@@ -25,7 +25,7 @@ extension Gradebook {
   /// Records the versions that a submission was packed with, also if its files are known.
   public func recordVersions(of new: NewSubmission) throws {
     guard new.sourceVersions != nil else { return }
-    try write(isDurable: false) { try Self.recordVersions(of: new, in: $0) }
+    try write { try Self.recordVersions(of: new, in: $0) }
   }
 
   static func recordVersions(of new: NewSubmission, in database: Database) throws {
@@ -54,13 +54,14 @@ extension Gradebook {
       "\(new.source), \(new.files.count.counted("file")), digest \(new.digest.prefix(12))", in: database)
     try database.execute(
       sql: """
-        INSERT INTO submission (change, student, digest, receivedMilliseconds, source, dropped, timeSource, week, assignment,
-          stages)
-        VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
+        INSERT INTO submission (change, student, digest, receivedMilliseconds, source, dropped, timeSource, timeZone, receipt,
+          week, assignment, stages)
+        VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
         """,
       arguments: [
         change, new.student, new.digest, new.receivedMilliseconds, new.source,
-        new.dropped.joined(separator: "\n"), (new.timeSource ?? .unrecorded).rawValue,
+        new.dropped.joined(separator: "\n"), (new.timeSource ?? .unrecorded).rawValue, new.timeZone,
+        new.receipt,
       ] + new.scope.columns)
     let id = database.lastInsertedRowID
     let sql = "SELECT EXISTS (SELECT 1 FROM sourceFile WHERE digest = ?)"
@@ -72,10 +73,17 @@ extension Gradebook {
           arguments: [new.digest, path, packed.encoding.rawValue, content.count, packed.content])
       }
     }
-    return Submission(
+    for stage in new.copiedStages ?? [] {
+      try database.execute(
+        sql: "INSERT OR IGNORE INTO copiedStage VALUES (?, ?)", arguments: [new.digest, stage])
+    }
+    var submission = Submission(
       id: id, student: new.student, scope: new.scope, digest: new.digest,
       receivedMilliseconds: new.receivedMilliseconds, source: new.source, dropped: new.dropped,
       timeSource: new.timeSource ?? .unrecorded)
+    submission.timeZone = new.timeZone.flatMap(TimeZone.init(identifier:))
+    submission.receipt = new.receipt
+    return submission
   }
 
   /// The student's last submission before a new one, if it has the same files.
@@ -88,43 +96,44 @@ extension Gradebook {
           AND originalMilliseconds = ? AND receivedMilliseconds <> originalMilliseconds
         """, arguments: new.key + [new.digest, new.receivedMilliseconds])
     if let corrected { return Submission(corrected) }
-    let before = try Row.fetchOne(
+    let own = try Row.fetchAll(
       database,
-      sql: """
-        SELECT * FROM correctedSubmission WHERE student = ? AND week = ? AND stages = ? AND receivedMilliseconds <= ?
-        ORDER BY receivedMilliseconds DESC, id DESC LIMIT 1
-        """, arguments: new.key + [new.receivedMilliseconds])
-    return before.map(Submission.init).flatMap { $0.digest == new.digest ? $0 : nil }
+      sql:
+        "SELECT * FROM correctedSubmission WHERE student = ? AND week = ? AND stages = ? ORDER BY receivedMilliseconds, id",
+      arguments: new.key
+    ).map(Submission.init)
+    guard let before = own.upTo(milliseconds: new.receivedMilliseconds, receipt: new.receipt).last else {
+      return nil
+    }
+    return before.digest == new.digest && before.receivedMilliseconds <= new.receivedMilliseconds
+      ? before : nil
   }
 
   /// Changes when a submission was received, and logs the change. The earlier time stays on record.
   ///
-  /// - Parameter words: The change as the log shows it.
+  /// - Parameters:
+  ///   - timeZone: The course's, if the time was given without one.
+  ///   - words: The change as the log shows it.
   /// - Returns: The submission with its new time.
   @discardableResult
   public func correctTime(
-    of submission: Submission, toMilliseconds milliseconds: Int, source: TimeSource, words: String,
+    of submission: Submission, toMilliseconds milliseconds: Int, source: TimeSource,
+    timeZone: TimeZone? = nil, words: String,
     reason: String = ""
   ) throws -> Submission {
-    try write(isDurable: source == .instructor) { database in
-      try correctTime(of: submission, milliseconds, source, words: words, reason: reason, in: database)
+    try write { database in
+      let change = try log(
+        .corrected, student: submission.student, in: submission.scope, words, reason: reason, in: database)
+      try database.execute(
+        sql:
+          "INSERT INTO timeCorrection (change, submission, receivedMilliseconds, timeSource, timeZone) VALUES (?, ?, ?, ?, ?)",
+        arguments: [change, submission.id, milliseconds, source.rawValue, timeZone?.identifier])
+      var corrected = submission
+      corrected.receivedMilliseconds = milliseconds
+      corrected.timeSource = source
+      corrected.timeZone = timeZone
+      return corrected
     }
-  }
-
-  func correctTime(
-    of submission: Submission, _ milliseconds: Int, _ source: TimeSource, words: String, reason: String,
-    in database: Database
-  ) throws -> Submission {
-    let change = try log(
-      .corrected, student: submission.student, in: submission.scope, words, reason: reason, in: database)
-    try database.execute(
-      sql:
-        "INSERT INTO timeCorrection (change, submission, receivedMilliseconds, timeSource) VALUES (?, ?, ?, ?)",
-      arguments: [change, submission.id, milliseconds, source.rawValue])
-    var corrected = submission
-    corrected.receivedMilliseconds = milliseconds
-    corrected.timeSource = source
-    return corrected
   }
 
   /// The submissions of a week, or of one student in it, in the order in which they were received.
@@ -172,6 +181,8 @@ extension Submission {
       receivedMilliseconds: row["receivedMilliseconds"], source: row["source"],
       dropped: dropped.isEmpty ? [] : dropped.components(separatedBy: "\n"),
       timeSource: TimeSource(rawValue: row["timeSource"]) ?? .unrecorded)
+    timeZone = (row["timeZone"] as String?).flatMap(TimeZone.init(identifier:))
+    receipt = row["receipt"]
   }
 }
 

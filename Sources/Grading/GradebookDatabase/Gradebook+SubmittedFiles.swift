@@ -49,7 +49,7 @@ extension Gradebook {
 
   /// Records whose a file is, and withdraws submissions from the students who are no longer its owners.
   public func record(_ file: SubmittedFile, withdrawing submissions: [Submission] = []) throws {
-    try write(isDurable: false) { database in
+    try write { database in
       for submission in submissions {
         let change = try log(
           .withdrawn, student: submission.student, in: submission.scope,

@@ -79,7 +79,7 @@ extension Gradebook {
 
   /// Remembers team cells that were read.
   public func remember(teamCells: [String: String], inRosterAt path: String) throws {
-    try write(isDurable: false) { database in
+    try write { database in
       for (student, team) in teamCells {
         try database.execute(
           sql: "INSERT INTO rosterTeam (path, student, team) VALUES (?, ?, ?)",

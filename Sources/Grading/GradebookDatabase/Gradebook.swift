@@ -10,7 +10,7 @@ import SharedRecords
 /// Nothing in it is ever overwritten; points are computed from what it holds. Several processes may use one file at once.
 /// Every method that writes does so in one transaction: a process killed in it has done it, or has not.
 public struct Gradebook: Sendable {
-  let pool: any DatabaseWriter
+  let queue: DatabaseQueue
   /// Whether this is a copy of a file that cannot be written. A change to it would be lost without notice.
   private var isReadOnly = false
   public let file: String
@@ -27,25 +27,21 @@ public struct Gradebook: Sendable {
   public init(file: String, who: String = NSUserName(), waitingSeconds: Double = 15) throws {
     self.file = file
     self.who = who
-    var configuration = Configuration()
-    configuration.busyMode = .timeout(waitingSeconds)
-    configuration.foreignKeysEnabled = true
     do {
       // Two processes that made the tables at once would each find those of the other in their way.
-      pool = try FileLock.holding(file + ".lock") {
+      queue = try FileLock.holding(file + ".lock") {
         if FileManager.default.fileExists(atPath: file) { try Self.inspect(file) }
         FileSystem.makePrivateFile(file)
-        let pool = try JournalMode(for: file).open(file, configuration: configuration)
+        let queue = try DatabaseQueue.durable(at: file, waitingSeconds: waitingSeconds)
         // Asked again, for a file that only a writer can open could not be looked at before.
-        if try pool.read(GradebookSchema.all.hasBeenSuperseded) { throw GradebookError.newer(file: file) }
-        try GradebookSchema.all.migrate(pool)
-        try pool.writeWithoutTransaction { database in
+        if try queue.read(GradebookSchema.all.hasBeenSuperseded) { throw GradebookError.newer(file: file) }
+        try GradebookSchema.all.migrate(queue)
+        try queue.writeWithoutTransaction { database in
           if try Int.fetchOne(database, sql: "PRAGMA application_id") == 0 {
             try database.execute(sql: "PRAGMA application_id = \(GradebookSchema.applicationID)")
           }
-          if Self.hasChangesInLog(file) { database.emptyWriteAheadLog() }
         }
-        return pool
+        return queue
       }
     } catch let error as DatabaseError {
       throw GradebookError(error, file: file)
@@ -68,13 +64,13 @@ public struct Gradebook: Sendable {
     self.file = file
     who = NSUserName()
     do {
-      pool = try DatabaseQueue()
+      queue = try DatabaseQueue()
       if FileManager.default.fileExists(atPath: file) {
         let original = try Self.openReadOnly(file)
         try original.read { try Self.checkFormat($0, of: file) }
-        try original.backup(to: pool)
+        try original.backup(to: queue)
       }
-      try GradebookSchema.all.migrate(pool)
+      try GradebookSchema.all.migrate(queue)
     } catch let error as DatabaseError {
       throw GradebookError(error, file: file)
     }
@@ -84,15 +80,11 @@ public struct Gradebook: Sendable {
     var configuration = Configuration()
     configuration.readonly = true
     configuration.busyMode = .timeout(15)
-    // Without a log or journal the file is complete. Opening it as immutable creates no files beside it.
-    let isComplete = ["-wal", "-journal"].allSatisfy {
-      ((try? FileManager.default.attributesOfItem(atPath: file + $0)[.size] as? Int) ?? 0) == 0
-    }
-    // Another process that has the file open may write to it at any moment.
-    // Its log's index then has at least 32 KiB. A shorter one is left by a failed attempt on a full disk.
-    let indexBytes = (try? FileStatus(atPath: file + "-shm").size) ?? 0
-    let mayBeInUse = indexBytes >= 32_768 && FileSystem.isWritable(file + "-shm")
-    let path = isComplete && !mayBeInUse ? URL(fileURLWithPath: file).absoluteString + "?immutable=1" : file
+    // Earlier releases used a write-ahead log, for which even a reader creates files unless the database is immutable.
+    let header = try? FileHandle(forReadingAtPath: file)?.read(upToCount: 19)
+    let usesLog = header?.last == 2
+    let logBytes = (try? FileStatus(atPath: (FileSystem.realPath(file) ?? file) + "-wal").size) ?? 0
+    let path = usesLog && logBytes == 0 ? URL(fileURLWithPath: file).absoluteString + "?immutable=1" : file
     return try DatabaseQueue(path: path, configuration: configuration)
   }
 
@@ -109,7 +101,7 @@ public struct Gradebook: Sendable {
   /// Looks at a file that is there already without writing to it.
   private static func inspect(_ file: String) throws {
     let size = (try? FileManager.default.attributesOfItem(atPath: file)[.size] as? Int) ?? 0
-    // SQLite writes its log beside the file, and even a reader makes files there.
+    // SQLite writes its journal beside the file.
     let folder = file.parentPath
     for path in [file, folder.isEmpty ? "." : folder] where !FileSystem.isWritable(path) {
       throw GradebookError.readOnly(file: file)
@@ -142,30 +134,33 @@ public struct Gradebook: Sendable {
   // MARK: Reading and writing
 
   /// Makes a change, all of it or nothing.
-  ///
-  /// - Parameter isDurable: whether it must outlive a loss of power, which costs a wait for the disk. What can be made
-  ///   anew need not; it does all the same as soon as anything after it does.
-  func write<Value>(isDurable: Bool = true, _ body: (Database) throws -> Value) throws -> Value {
+  func write<Value>(_ body: (Database) throws -> Value) throws -> Value {
     guard !isReadOnly else { throw GradebookError.readOnly(file: file) }
-    do {
-      return try pool.writeWithoutTransaction { database in
-        try database.execute(sql: "PRAGMA synchronous = \(isDurable ? "FULL" : "NORMAL")")
-        var result: Value?
-        try database.inTransaction(.immediate) {
-          result = try body(database)
-          return .commit
-        }
-        if !Self.defersCheckpoints { database.emptyWriteAheadLog() }
-        guard let result else { throw GradebookError.unreachable(file: file, reason: "nothing was written") }
-        return result
-      }
-    } catch let error as DatabaseError {
-      throw GradebookError(error, file: file)
-    }
+    return try transaction(.immediate, body)
   }
 
-  func read<Value>(_ body: (Database) throws -> Value) throws -> Value {
-    do { return try pool.read(body) } catch let error as DatabaseError {
+  func read<Value>(_ body: (Database) throws -> Value) throws -> Value { try transaction(.deferred, body) }
+
+  /// Makes several changes with one commit. Other threads and processes wait meanwhile, so `body` must be quick.
+  package func inOneTransaction<Value>(_ body: () throws -> Value) throws -> Value {
+    try write { _ in try body() }
+  }
+
+  /// Runs `body` in a new transaction, or in the one that this thread has open.
+  func transaction<Value>(_ kind: Database.TransactionKind, _ body: (Database) throws -> Value) throws
+    -> Value
+  {
+    do {
+      return try queue.unsafeReentrantWrite { database in
+        guard !database.isInsideTransaction else { return try body(database) }
+        var results: [Value] = []
+        try database.inTransaction(kind) {
+          results = [try body(database)]
+          return .commit
+        }
+        return results[0]
+      }
+    } catch let error as DatabaseError {
       throw GradebookError(error, file: file)
     }
   }

@@ -52,7 +52,7 @@ public enum GradebookError: Error, Sendable, Equatable, CustomStringConvertible 
     case .SQLITE_BUSY, .SQLITE_LOCKED: self = .busy(file: file)
     // A write that the system refused is, on a disk or under a limit that is full, told as an input or output error.
     case .SQLITE_FULL: self = .full(file: file)
-    case .SQLITE_IOERR where [.SQLITE_IOERR_WRITE, .SQLITE_IOERR_SHMSIZE].contains(error.extendedResultCode):
+    case .SQLITE_IOERR where error.extendedResultCode == .SQLITE_IOERR_WRITE:
       self = .full(file: file)
     case .SQLITE_IOERR where Self.isDiskFull(at: file), .SQLITE_CANTOPEN where Self.isDiskFull(at: file):
       self = .full(file: file)

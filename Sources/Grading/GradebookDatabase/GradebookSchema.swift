@@ -74,6 +74,7 @@ enum GradebookSchema {
           """)
       try protect("renaming", in: database)
     }
+    migrator.registerMigration("gradebook 11", migrate: addBases)
     return migrator
   }
 
@@ -92,6 +93,12 @@ enum GradebookSchema {
           CREATE TRIGGER "\(table) refuses \(action)" BEFORE \(action) ON "\(table)"
           BEGIN SELECT RAISE(ABORT, 'a gradebook only grows: nothing in \(table) may be changed'); END
           """)
+    }
+  }
+
+  static func unprotect(_ table: String, in database: Database) throws {
+    for action in ["UPDATE", "DELETE"] {
+      try database.execute(sql: "DROP TRIGGER \"\(table) refuses \(action)\"")
     }
   }
 

@@ -26,6 +26,12 @@ public struct NewSubmission: Sendable, Equatable, Codable {
   public var answers: FormAnswers?
   /// True for an untouched starter, on the way to another gradebook.
   public var isStarter: Bool?
+  /// The number of its receipt, if it was sent to `lab serve`.
+  public var receipt: Int64?
+  /// The identifier of the course's time zone, if the time was given without one.
+  public var timeZone: String?
+  /// The stages whose catch-up code it has without the marker, if there are any.
+  public var copiedStages: [String]?
 
   /// What it was submitted for.
   public var scope: Scope { Scope(week: week, assignment: assignment, stages: stages) }
@@ -60,6 +66,10 @@ public struct Submission: Sendable, Equatable {
   public var dropped: [String]
   /// Where the time came from.
   public var timeSource: TimeSource
+  /// The course's time zone when the time was recorded, if that was given without one.
+  public var timeZone: TimeZone?
+  /// The number of its receipt, if it was sent to `lab serve`.
+  public var receipt: Int64?
 
   public var week: String { scope.week }
 

@@ -50,11 +50,9 @@ public struct ClassIntake {
     let excluded = options.uploadPaths.union(tables)
     let files = try FoundFile.all(in: paths, labels: options.labels(for: terms.suite.week))
       .filter { !excluded.contains($0.path.absolutePath) }
-    return try gradebook.batchingWrites {
-      var intake = try ClassIntake(files, terms: terms, options: options, gradebook: gradebook)
-      try intake.reviewClass(after: intake.takeBatch(files.indices))
-      return intake.finishedReport
-    }
+    var intake = try ClassIntake(files, terms: terms, options: options, gradebook: gradebook)
+    try intake.reviewClass(after: intake.takeBatch(files.indices))
+    return intake.finishedReport
   }
 
   /// Records uploads one by one, so that the result is the same whether they are read as they arrive or all at once.
@@ -112,14 +110,17 @@ public struct ClassIntake {
       directory: StudentDirectory(classTeams.students.map(withParticipant)), isOpenEnrollment: isOpen,
       allowsTeams: rules.allowsTeams,
       assignments: try gradebook.assignments(in: scope), participantNames: table?.participantNames ?? [:])
-    let contents = files.map { [opener, matcher] file in
-      (file.canHoldCode
-        ? try? opener.sources(at: file.path, folder: matcher.assignment(of: file)?.folder) : nil)
-        .map {
-          FileOwners.Content(
-            digest: $0.digest, label: $0.label, team: $0.form?.answers[.team], isStarter: $0.isStarter)
-        }
+    var handedOut = try gradebook.handedOutStages()
+    let contents = files.map { [opener, matcher] file -> FileOwners.Content? in
+      guard file.canHoldCode,
+        let sources = try? opener.sources(at: file.path, folder: matcher.assignment(of: file)?.folder)
+      else { return nil }
+      handedOut.formUnion(sources.providedStages)
+      return FileOwners.Content(
+        digest: sources.digest, label: sources.label, team: sources.form?.answers[.team],
+        isStarter: sources.isStarter)
     }
+    recorder.catchUp = try CatchUpLines(of: terms.suite, handedOut: handedOut)
     let authors = DeclaredAuthors(matcher: matcher, files: files, authors: contents.map { $0?.label.author })
     let submitters = authors.completing(matcher.submitters(of: files))
     clock = SubmissionClock(
@@ -139,7 +140,7 @@ public struct ClassIntake {
 
   /// Takes files that arrived together, and returns those that have owners.
   private mutating func takeBatch(_ indices: Range<Int>) throws -> [OwnedFile] {
-    let outcome = try owners.decide(indices, &recorder)
+    let outcome = try gradebook.inOneTransaction { try owners.decide(indices, &recorder) }
     report.remarks += outcome.remarks
     holds = outcome.holds.filter { !removed.isSuperset(of: $0.students) }
     refusals = []
@@ -266,17 +267,21 @@ public struct ClassIntake {
     let isBefore =
       time.source == .canvasOnTime
       ? clock.ownTime(of: newest.file).source == .canvasLate : time.date < newestTime.date
-    guard isNeeded, !time.source.isUncertain, isBefore, case .success(let sources) = open(older.file) else {
+    let owner = (newest.owners.count > 1 ? "the team of " : "") + older.student.id
+    let reason = "\(owner) submitted \(newest.file.source) later"
+    guard !time.source.isUncertain, isBefore, case .success(let sources) = open(older.file) else {
       // Canvas takes a teammate's feedback only as a reply to their own upload.
       if older.owners.count > 1, older.file.name.platform?.kind == .canvas,
         case .success(let sources) = open(older.file)
       {
         try recordOwners(of: older, digest: sources.digest)
       }
-      let owner = (newest.owners.count > 1 ? "the team of " : "") + older.student.id
-      return skip(older.file, "\(owner) submitted \(newest.file.source) later", of: older)
+      return skip(older.file, reason, of: older)
     }
-    try record(older, sources, at: time)
+    guard !isNeeded else { return try record(older, sources, at: time) }
+    // It is kept, and is graded if the newest turns out not to build.
+    try store(older, sources, at: time)
+    skip(older.file, reason, of: older)
   }
 
   /// Whether a file has another week of the same assignment, where it is graded.
@@ -298,10 +303,19 @@ public struct ClassIntake {
   // MARK: Results
 
   private mutating func record(_ owned: OwnedFile, _ sources: GradedSources, at time: ReceivedTime) throws {
-    let submission = try recorder.record(sources, from: owned.file, of: owned.student.id, at: time)
-    try recordOwners(of: owned, digest: sources.digest)
+    let submission = try store(owned, sources, at: time)
     report.received.append(submission)
     add(owned, time: ReceivedTime(of: submission), problem: nil)
+  }
+
+  @discardableResult private mutating func store(
+    _ owned: OwnedFile, _ sources: GradedSources, at time: ReceivedTime
+  ) throws -> Submission {
+    try gradebook.inOneTransaction {
+      let submission = try recorder.record(sources, from: owned.file, of: owned.student.id, at: time)
+      try recordOwners(of: owned, digest: sources.digest)
+      return submission
+    }
   }
 
   private mutating func recordOwners(of owned: OwnedFile, digest: String) throws {

@@ -13,6 +13,8 @@ public struct IntakeOptions: Sendable {
   public var course: [Suite]
   /// When the files were handed in, where nothing more exact is known.
   public var received: Date?
+  /// Whether that time named its own zone.
+  public var receivedNamesZone: Bool = false
   /// When each student handed in.
   public var times: SubmissionTimes?
   /// Whether modification times are submission times, even if they look like those of a download.
@@ -50,6 +52,18 @@ public struct IntakeOptions: Sendable {
   func scope(in week: String) -> Scope {
     let scope = assignment?.parts.first { $0.week == week }?.scope ?? Scope(week: week)
     return isPartOfWeek ? Scope(week: week, stages: scope.stages) : scope
+  }
+
+  /// The course's zone, if times from a source are read in it.
+  func assumedZone(of source: TimeSource) -> TimeZone? {
+    let isAssumed =
+      switch source {
+      case .received: !receivedNamesZone
+      case .table, .moodle: times?.namesZones == false
+      case .blackboard, .brightspace, .instructor: true
+      case .unrecorded, .download, .file, .canvasLate, .canvasOnTime, .gradescope, .server: false
+      }
+    return isAssumed ? settings.timeZone : nil
   }
 
   func rules(of week: String) -> WeekRules { assignment?.rules ?? settings.rules(of: week) }

@@ -60,6 +60,13 @@ public struct ReceivedTime: Sendable, Equatable {
 }
 
 extension ReceivedTime {
+  /// Whether this time takes the place of one that was read in a zone that the course no longer has.
+  func settles(_ recorded: Submission, in timeZone: TimeZone) -> Bool {
+    let readings = TimeWords.readings(
+      of: ReceivedTime(of: recorded).date, givenIn: recorded.timeZone, now: timeZone)
+    return readings.contains { abs($0.timeIntervalSince(date)) < 1 } && readings.count > 1 && isExact
+  }
+
   /// Whether this time would make recorded code later. A table or `--received` may be about a later upload of the same code.
   ///
   /// - Parameter dues: The due dates that the submission counts for, in order.

@@ -31,6 +31,8 @@ struct SubmissionRecorder {
   private var corrections: [String] = []
   private var keptTimes: [String] = []
   private let dues: [Date]
+  /// The catch-up code that the class has.
+  var catchUp = CatchUpLines()
 
   private var week: String { terms.suite.week }
   private var settings: CourseSettings { options.settings }
@@ -60,14 +62,13 @@ struct SubmissionRecorder {
     let own = file.senders.sorted().flatMap { recorded[$0, default: []] }.filter { $0.digest == file.digest }
     guard let original = own.first(where: { $0.source == file.source }) ?? own.first else { return }
     for student in students {
-      remember(
-        try gradebook.receive(
-          NewSubmission(
-            student: student, week: week, digest: file.digest, files: gradebook.files(of: file.digest),
-            receivedMilliseconds: original.receivedMilliseconds, dropped: original.dropped,
-            source: file.source,
-            timeSource: original.timeSource, assignment: original.scope.assignment,
-            stages: original.scope.stages)))
+      var copy = NewSubmission(
+        student: student, week: week, digest: file.digest, files: try gradebook.files(of: file.digest),
+        receivedMilliseconds: original.receivedMilliseconds, dropped: original.dropped, source: file.source,
+        timeSource: original.timeSource, assignment: original.scope.assignment, stages: original.scope.stages)
+      copy.timeZone = original.timeZone?.identifier
+      copy.receipt = original.receipt
+      remember(try gradebook.receive(copy))
     }
   }
 
@@ -88,6 +89,9 @@ struct SubmissionRecorder {
         source: file.source,
         timeSource: time.source, assignment: scope.assignment, stages: scope.stages)
     new.sourceVersions = sources.label.toolchain.flatMap(LanguageVersion.init(in:)).map { [$0.description] }
+    let copied = catchUp.stages(copiedIn: sources.files).filter { !sources.providedStages.contains($0) }
+    // Code that was recorded before the class had the catch-up code is not a copy of that.
+    new.copiedStages = try copied.isEmpty || !gradebook.paths(of: sources.digest).isEmpty ? nil : copied
     try gradebook.recordVersions(of: new)
     let submission = try record(new, from: file, at: time)
     if let form = sources.form {
@@ -123,9 +127,13 @@ struct SubmissionRecorder {
     return submission
   }
 
-  private mutating func record(_ new: NewSubmission, from file: FoundFile, at time: ReceivedTime) throws
+  private mutating func record(_ found: NewSubmission, from file: FoundFile, at time: ReceivedTime) throws
     -> Submission
   {
+    let assumedZone = options.assumedZone(of: time.source)
+    var new = found
+    new.timeZone = assumedZone?.identifier
+    new.receipt = file.upload?.number
     let own = recorded[new.student] ?? []
     let name = (new.source as NSString).lastPathComponent
     if let sent = own.first(where: {
@@ -136,9 +144,11 @@ struct SubmissionRecorder {
     // Most platforms give every upload a name of its own. Elsewhere, earlier files may have been handed in again.
     let hasOwnName = file.name.platform.map { $0.kind != .moodle } ?? false
     // Uploads are read again after a correction, when later ones are recorded already.
-    let earlier = own.filter { file.upload == nil || $0.receivedMilliseconds <= new.receivedMilliseconds }
+    let earlier =
+      file.upload == nil ? own : own.upTo(milliseconds: new.receivedMilliseconds, receipt: new.receipt)
     let known = earlier.last {
       $0.digest == new.digest && ($0 == earlier.last || (hasOwnName && $0.source == new.source))
+        && (file.upload == nil || $0.receivedMilliseconds <= new.receivedMilliseconds)
         && ($0.source == new.source || ($0.scope.stages == nil) == (scope.stages == nil))
     }
     var submission = try known ?? gradebook.receive(new)
@@ -148,11 +158,12 @@ struct SubmissionRecorder {
       ReceivedTime(of: submission).description(in: settings.timeZone), time.description(in: settings.timeZone)
     )
     let corrects = time.corrects(submission, isSameFile: isSameFile, due: options.rules(of: week).due)
-    if corrects, !options.correctsTimes, time.postpones(submission, dues: dues) {
+    let settlesZone = time.settles(submission, in: settings.timeZone)
+    if corrects, !settlesZone, !options.correctsTimes, time.postpones(submission, dues: dues) {
       keptTimes.append(new.student)
-    } else if corrects {
+    } else if corrects || settlesZone {
       submission = try gradebook.correctTime(
-        of: submission, toMilliseconds: time.milliseconds, source: time.source,
+        of: submission, toMilliseconds: time.milliseconds, source: time.source, timeZone: assumedZone,
         words: "\(submission.source): received \(after); before: \(before)", reason: "lab grade")
       corrections.append("\(new.student): the time is corrected to \(after); before: \(before)")
     } else if [.received, .table].contains(time.source),

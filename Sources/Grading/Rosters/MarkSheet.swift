@@ -162,7 +162,7 @@ public struct MarkSheet: Sendable {
     func problem(_ reason: String) -> Table.Problem { Table.Problem(line: line, reason: reason) }
     guard !excuses.contains(text.lowercased()) else { return nil }
     let form =
-      /([0-9]{1,6}(?:[.,][0-9]+)?|[.,][0-9]+)\s*(?:(?:\/|(?:out )?of)\s*([1-9][0-9]{0,5}(?:[.,][0-9]{1,2})?)|(%)|점)?/
+      /((?:[0-9]{1,6}(?:[.,][0-9]+)?|[.,][0-9]+)(?:[eE][+-]?0?[0-5])?)\s*(?:(?:\/|(?:out )?of)\s*([1-9][0-9]{0,5}(?:[.,][0-9]{1,2})?)|(%)|점)?/
     guard let match = text.precomposedStringWithCompatibilityMapping.wholeMatch(of: form),
       let points = Double(match.1.replacing(",", with: "."))
     else {

@@ -131,6 +131,18 @@ package struct StudentTable {
 
   private func cell(_ column: TableColumn, in row: Table.Row) -> String { cell(at: columns[column], in: row) }
 
+  /// A cell without colour codes and other characters that control a terminal.
+  private func plainCell(_ column: TableColumn, in row: Table.Row) -> String {
+    let text = cell(column, in: row)
+    guard text.unicodeScalars.contains(where: { $0.properties.generalCategory == .control }) else {
+      return text
+    }
+    let scalars = text.replacing(/\x1B\[[0-9;]*m/, with: "").unicodeScalars.map {
+      $0.properties.generalCategory == .control ? " " : $0
+    }
+    return Self.trimmed(String(String.UnicodeScalarView(scalars)))
+  }
+
   private func cell(at index: Int?, in row: Table.Row) -> String {
     guard let index, index < row.cells.count else { return "" }
     let text = Self.trimmed(row.cells[index])
@@ -155,6 +167,11 @@ package struct StudentTable {
   private func isNotStudent(_ row: Table.Row) -> Bool {
     let filled = row.cells.map(Self.trimmed).filter { !$0.isEmpty }
     guard let first = filled.first, filled != header.cells.map(Self.trimmed).filter({ !$0.isEmpty }) else {
+      return true
+    }
+    // The second row of a header whose cells are merged downwards.
+    let identifiers = columns.filter { Self.identifying.contains($0.key) }.values
+    if identifiers.contains(where: { cell(at: $0, in: row) == Self.trimmed(header.cells[$0]) }) {
       return true
     }
     // A rule such as "-----", or the fence of a pasted table.
@@ -213,8 +230,8 @@ package struct StudentTable {
     if primary.isEmpty || primary == ids[.university] { primary = ids.removeValue(forKey: .university) ?? "" }
     let student = Student(
       id: primary, name: name(in: row), email: email,
-      section: cell(columns[.section] == nil ? .groups : .section, in: row),
-      otherIDs: ids.filter { !$0.value.isEmpty }, team: cell(.team, in: row))
+      section: plainCell(columns[.section] == nil ? .groups : .section, in: row),
+      otherIDs: ids.filter { !$0.value.isEmpty }, team: plainCell(.team, in: row))
     var time = [cell(.submissionTime, in: row), cell(at: clockColumn, in: row)].filter { !$0.isEmpty }
     // One of the two columns may have both the date and the time.
     if let whole = time.last(where: { $0.contains(":") && $0.contains(/[0-9]{4}/) }) { time = [whole] }
@@ -240,12 +257,12 @@ package struct StudentTable {
   /// A Korean name is one word with the family name first, however the platform splits it.
   private func name(in row: Table.Row) -> String {
     func isKorean(_ parts: [String]) -> Bool { parts.joined().unicodeScalars.allSatisfy(\.isHangul) }
-    let whole = cell(.name, in: row).split(whereSeparator: \.isWhitespace).joined(separator: " ")
+    let whole = plainCell(.name, in: row).split(whereSeparator: \.isWhitespace).joined(separator: " ")
     guard whole.isEmpty else {
       let parts = whole.split(separator: ",").map { Self.trimmed(String($0)) }
       return isKorean(parts) ? parts.joined() : whole
     }
-    let parts = [cell(.firstName, in: row), cell(.lastName, in: row)].filter { !$0.isEmpty }
+    let parts = [plainCell(.firstName, in: row), plainCell(.lastName, in: row)].filter { !$0.isEmpty }
     return isKorean(parts) ? parts.reversed().joined() : parts.joined(separator: " ")
   }
 }

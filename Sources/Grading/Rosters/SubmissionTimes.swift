@@ -9,6 +9,8 @@ public struct SubmissionTimes: Sendable {
   private let name: String
   /// Moodle's worksheet or another table.
   package let source: TimeSource
+  /// Whether every time names its own zone.
+  package let namesZones: Bool
 
   /// Reads a table.
   ///
@@ -28,6 +30,7 @@ public struct SubmissionTimes: Sendable {
             + "modified (submission)\"")
       }
       source = table.isMoodleWorksheet ? .moodle : .table
+      namesZones = table.entries.allSatisfy { $0.time.isEmpty || TypedDate.namesZone($0.time) }
       rows = try table.entries.map { (entry) throws(Table.Problem) in
         (entry.student, entry.time.isEmpty ? nil : try Self.time(of: entry, epoch: table.epoch, in: timeZone))
       }

@@ -19,18 +19,23 @@ package struct WebServer: Sendable {
   package static let requestTimeout = TimeAmount.seconds(30)
 
   private let timeout: TimeAmount
+  private let onOversized: @Sendable (WebRequest) -> Void
 
   /// Creates a server whose requests may take so long to arrive, or else `requestTimeout`.
-  package init(timeoutSeconds: Int? = nil) {
+  ///
+  /// - Parameter onOversized: Gets each request that is refused for its size, without its body. It must not block.
+  package init(timeoutSeconds: Int? = nil, onOversized: @escaping @Sendable (WebRequest) -> Void = { _ in }) {
+    self.onOversized = onOversized
     timeout = timeoutSeconds.map { .seconds(Int64($0)) } ?? Self.requestTimeout
   }
 
   /// Takes connections from now on.
   package func listen(on place: Place, answer: @escaping Responder) throws -> WebListener {
-    try WebListener(on: place) { [timeout] channel in
+    try WebListener(on: place) { [timeout, onOversized] channel in
       let pipeline = channel.pipeline.syncOperations
       try pipeline.configureHTTPServerPipeline(withErrorHandling: true)
-      try pipeline.addHandler(WebConnection(answer: answer, timeout: timeout, on: channel.eventLoop))
+      try pipeline.addHandler(
+        WebConnection(answer: answer, onOversized: onOversized, timeout: timeout, on: channel.eventLoop))
     }
   }
 }
@@ -42,6 +47,7 @@ private final class WebConnection: ChannelInboundHandler {
 
   private let answer: WebServer.Responder
   private let timeout: TimeAmount
+  private let onOversized: @Sendable (WebRequest) -> Void
   private let executor: EventLoopExecutor
   private var head: HTTPRequestHead?
   private var body: [UInt8] = []
@@ -51,7 +57,11 @@ private final class WebConnection: ChannelInboundHandler {
   private var hasHeardAll = false
   private var deadline: Scheduled<Void>?
 
-  init(answer: @escaping WebServer.Responder, timeout: TimeAmount, on loop: any EventLoop) {
+  init(
+    answer: @escaping WebServer.Responder, onOversized: @escaping @Sendable (WebRequest) -> Void,
+    timeout: TimeAmount, on loop: any EventLoop
+  ) {
+    self.onOversized = onOversized
     self.answer = answer
     self.timeout = timeout
     executor = EventLoopExecutor(loop)
@@ -75,6 +85,7 @@ private final class WebConnection: ChannelInboundHandler {
       guard !isRefused else { return }
       guard body.count + part.readableBytes <= WebServer.maxRequestBytes else {
         isRefused = true
+        if let head { onOversized(WebRequest(head, body: [], peer: context.remoteAddress?.ipAddress)) }
         let response = WebResponse.problem(
           .payloadTooLarge, "a request has at most \(WebServer.maxRequestBytes) bytes of body")
         return write(response, keepsAlive: false, isHead: false, context)

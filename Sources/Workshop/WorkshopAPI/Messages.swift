@@ -48,6 +48,8 @@ package struct CourseUpdates: Codable, Sendable, Equatable {
   package var replyMilliseconds: Int?
   /// The digest of the public part of each assigned exercise, by its name. The server never sends the exercise itself.
   package var exercises: [String: String]?
+  /// This participant's own due dates where those differ from the class's, in milliseconds since 1970, by assignment.
+  package var dueMilliseconds: [String: Int]?
 
   /// Creates the response.
   package init(settings: String?, catchUp: [String: String]) {

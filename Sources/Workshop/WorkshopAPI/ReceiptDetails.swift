@@ -5,12 +5,24 @@ package struct ReceiptDetails: Codable, Sendable, Equatable {
     /// Whether it came in time.
     package enum Timing: String, Codable, Sendable { case onTime, late, afterHardStop }
 
+    /// What it does to the sender's grade.
+    package enum Effect: String, Codable, Sendable {
+      /// The grade is that of this code.
+      case counts
+      /// Other code of theirs counts unless this earns more points.
+      case countsIfBetter
+      /// The grade does not depend on it.
+      case doesNotCount
+    }
+
     /// The assignment's name.
     package let name: String
     /// Whether it came in time.
     package let timing: Timing
     /// The due date or hard stop that it missed, in milliseconds since 1970.
     package let missedMilliseconds: Int?
+    /// What it does to the grade; nil until the gradebook has it.
+    package var effect: Effect?
 
     /// Creates the comparison.
     package init(name: String, timing: Timing, missedMilliseconds: Int?) {
@@ -38,8 +50,10 @@ package struct ReceiptDetails: Codable, Sendable, Equatable {
     }
   }
 
-  /// The assignments that it was sent for.
+  /// The assignments with points that it was sent for.
   package var assignments: [Assignment] = []
+  /// Set only if it earns no points in the course: the assignments that the sender can still hand in.
+  package var openAssignments: [String]?
   /// The ids and names of the students that it counts for; nil until the gradebook has it.
   package var people: [String]?
   /// The ids of the teammates that it names and does not count for.

@@ -51,6 +51,9 @@ package struct Refusal: Error, Sendable {
   package static let malformed: Refusal = Refusal(400, "the server cannot read this request")
   /// There is no such page or file for this participant.
   package static let notFound: Refusal = Refusal(404, "the server has no such file for you")
+  /// The participant has no receipt with that number.
+  package static let noSuchReceipt: Refusal = Refusal(
+    404, "you have no receipt with this number. See: lab status")
   /// A name or a question is too long.
   package static let textTooLong: Refusal = Refusal(
     400, "use at most \(WorkshopProtocol.maxTextLength) characters")

@@ -10,6 +10,7 @@ package enum Route: String, CaseIterable, Sendable {
   case share = "PUT /api/share"
   case replies = "GET /api/replies"
   case submit = "POST /api/submissions"
+  case submission = "GET /api/submission"
   case receipt = "GET /api/receipt"
   case results = "GET /api/results"
   case feedback = "GET /api/feedback"

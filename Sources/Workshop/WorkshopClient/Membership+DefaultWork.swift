@@ -12,14 +12,12 @@ extension Membership {
   package func defaultAssignment(in week: String, of schedule: Schedule) throws -> GradeItem? {
     let all = schedule.assignmentsWithPoints.filter { $0.weeks.contains(week) }
     let now = Date()
-    let hasPassedDeadline = all.contains { $0.rules.due ?? .distantFuture < now }
-    let results = hasPassedDeadline ? try? connection().response(ParticipantResults.self, to: .results) : nil
     let nextDue = all.map { $0.rules.due ?? .distantFuture }.first { $0 >= now }
     let open = all.filter { item in
       guard let due = item.rules.due, due < now else { return item.rules.due ?? .distantFuture == nextDue }
       guard let seconds = item.rules.hardStopSeconds else { return true }
       return TimeWords.adding(
-        seconds, to: results?.extensions[item.name] ?? due, in: schedule.settings.timeZone) >= now
+        seconds, to: due, in: schedule.settings.timeZone) >= now
     }
     guard open.count > 1 else { return open.first ?? all.last }
     guard all.contains(where: \.rules.allowsTeams) else { return nil }

@@ -3,6 +3,7 @@ import Curriculum
 import Foundation
 import Platform
 import Settings
+import StudentCommands
 import WorkshopAPI
 
 /// Reports progress, and keeps what the instructor has published.
@@ -18,7 +19,7 @@ extension Membership {
     try save(exerciseDigests: updates.exercises ?? [:])
     let changes = [
       try update(settings: updates.settingsWithTopics ?? updates.settings, suites),
-      try update(catchUp: updates.catchUp),
+      try update(catchUp: updates.catchUp), try update(ownDues: updates.dueMilliseconds ?? [:]),
     ]
     if changes.contains(true) { try save(Data(), as: Self.unseenMarker) }
   }
@@ -53,6 +54,13 @@ extension Membership {
       throw ServerProblem(text: Refusal.oldClient.message, isTemporary: false)
     }
     try save(Data(text.utf8), as: name)
+    return true
+  }
+
+  /// Returns whether they changed.
+  private func update(ownDues: [String: Int]) throws -> Bool {
+    guard ownDues != OwnDueDates.milliseconds(in: course) else { return false }
+    try save(JSONEncoder().encode(ownDues), as: OwnDueDates.fileName)
     return true
   }
 

@@ -6,7 +6,9 @@ import WorkshopAPI
 
 extension ReceiptDetails {
   /// What counts for whom, and what the sender should correct.
-  func lines(for work: String, in timeZone: TimeZone) -> [Text] {
+  ///
+  /// - Parameter builds: False if its code may not build.
+  func lines(for work: String, builds: Bool = true, in timeZone: TimeZone) -> [Text] {
     var warnings = assignments.compactMap { $0.warning(in: timeZone) }
     warnings += starterWeeks.map {
       "Your \($0) is the untouched starter, so it replaces no other submission. Are you in the right folder?"
@@ -24,7 +26,7 @@ extension ReceiptDetails {
     let advice: [Text] =
       canCorrect
       ? ["The same code keeps its time, so correct the form and send again:", Text(sending: work)] : []
-    return [summary].compactMap(\.self) + warnings.map { Text(verbatim: "! ") + $0 } + advice
+    return summary(for: work, builds: builds) + warnings.map { Text(verbatim: "! ") + $0 } + advice
   }
 
   /// What is left of the hourly limit.
@@ -40,24 +42,42 @@ extension ReceiptDetails {
     }
   }
 
-  private var summary: Text? {
+  private func summary(for work: String, builds: Bool) -> [Text] {
+    if let openAssignments {
+      let next: [Text] = openAssignments.prefix(1).flatMap {
+        ["The next assignment is \($0):", Text(sending: $0)]
+      }
+      return ["This is practice: \(work) earns no points in your course."] + next
+    }
     let open = assignments.filter { $0.timing != .afterHardStop }
-    guard !open.isEmpty else { return nil }
-    guard let people else { return "The server is busy. lab status will show whom this counts for." }
+    guard !open.isEmpty else { return [] }
+    guard let people else { return ["The server is busy. lab status will show whom this counts for."] }
     guard !people.isEmpty else {
-      return held.isEmpty ? "It counts for no student. Ask your instructor why." : nil
+      return held.isEmpty ? ["It counts for no student. Ask your instructor why."] : []
     }
     let names = open.map(\.name).joined(separator: ", ")
     let owners = people.joined(separator: ", ")
-    guard starterWeeks.isEmpty, held.isEmpty, !hasLaterCode else {
-      return "It is recorded in \(names) for \(owners)."
-    }
+    let recorded: Text = "It is recorded in \(names) for \(owners)."
+    guard starterWeeks.isEmpty, held.isEmpty, !hasLaterCode else { return [recorded] }
+    let conditions = open.compactMap(\.condition)
+    guard conditions.isEmpty else { return [recorded] + conditions }
+    guard builds else { return [recorded, "If it does not build, it replaces no submission that does."] }
     return open.allSatisfy { $0.timing == .onTime }
-      ? "It counts in \(names), on time, for \(owners)." : "It counts in \(names) for \(owners)."
+      ? ["It counts in \(names), on time, for \(owners)."] : ["It counts in \(names) for \(owners)."]
   }
 }
 
 extension ReceiptDetails.Assignment {
+  /// Why the upload does not simply count.
+  fileprivate var condition: Text? {
+    switch effect {
+    case .counts, nil: nil
+    case .countsIfBetter: "Another of your submissions counts in \(name), unless this one earns more points."
+    case .doesNotCount:
+      "It does not change your grade in \(name): it is catch-up code, or your instructor has decided that grade."
+    }
+  }
+
   fileprivate func warning(in timeZone: TimeZone) -> Text? {
     guard let missed = missedMilliseconds.map({ time($0, in: timeZone) }) else { return nil }
     return timing == .afterHardStop

@@ -45,7 +45,9 @@ struct ServerConnection {
   {
     let (status, content) = try exchange(options(for: route, query, body))
     if (200..<300).contains(status) { return content }
-    if status == 404, [.share, .replies].contains(route) {
+    let isUnknownRoute =
+      status == 404 && (try? JSONDecoder().decode(Refusal.Body.self, from: content))?.message == nil
+    if isUnknownRoute, [.share, .replies, .submission].contains(route) {
       throw ServerProblem(text: Refusal.oldServer.message, isTemporary: false)
     }
     let isTemporary = status >= 500 || status == 429

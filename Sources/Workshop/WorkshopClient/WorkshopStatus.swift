@@ -26,6 +26,11 @@ package struct WorkshopStatus {
   /// About the assigned exercises that this `lab` lacks, or has in another version.
   let exerciseWarnings: [Text]
 
+  /// The points that are shown, in hundredths, by week or assignment.
+  package var hundredths: [String: Int] {
+    results.reduce(into: [:]) { $0[$1.name] = $1.points.map { Int((100 * $0).rounded()) } }
+  }
+
   /// Reports the progress, and asks the server for everything new.
   package init(asking membership: Membership, suites: [Suite]) {
     (server, student, name) = (membership.server.url, membership.admission.student, membership.admission.name)

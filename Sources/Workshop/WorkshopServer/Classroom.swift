@@ -1,6 +1,7 @@
 import Curriculum
 import Decisions
 import Foundation
+import GradePolicy
 import GradebookDatabase
 import Grader
 import Intake
@@ -17,6 +18,8 @@ final class Classroom: Sendable {
     /// The public digest of each assigned exercise that works.
     var exercises: [String: String] = [:]
     var students: [String: Student] = [:]
+    /// By student.
+    var extensions: [String: [Extension]] = [:]
     /// Nil if the class has a roster.
     var roomCode: String?
     /// The public part of `course.yaml`.
@@ -39,6 +42,8 @@ final class Classroom: Sendable {
   let fullStages: Mutex<[String: Set<String>]> = Mutex([:])
   let provisionalResults = ProvisionalResults()
   let regrades = RegradeQueue()
+  /// The time of the latest upload.
+  let lastArrival: Mutex<Date?>
   private let host: GradingHost
   private let current: Mutex<State>
   /// Held while the class is read or changed, so that an older reading never replaces a newer one.
@@ -50,6 +55,7 @@ final class Classroom: Sendable {
   init(_ open: OpenGradebook, in folder: WorkshopFolder, host: GradingHost) throws {
     self.host = host
     self.folder = folder
+    lastArrival = Mutex(try folder.store.uploads().last?.receipt.received)
     current = Mutex(State(open: open, version: ClassVersion(of: open)))
     try read()
   }
@@ -60,11 +66,14 @@ final class Classroom: Sendable {
   }
 
   /// The catch-up code is read for each request, so that it is offered as soon as `--hand-out` has ended.
-  func updates() -> CourseUpdates {
+  func updates(for student: String) -> CourseUpdates {
+    let state = state
     var updates = CourseUpdates(
       settings: state.publicSettings, catchUp: folder.catchUpFiles().mapValues { SHA256.hexadecimal($0) })
     updates.settingsWithTopics = state.publicSettingsWithTopics
     updates.exercises = state.exercises
+    updates.dueMilliseconds = state.open.schedule.ownDues(by: state.extensions[student] ?? []).mapValues(
+      \.milliseconds)
     return updates
   }
 
@@ -108,6 +117,7 @@ final class Classroom: Sendable {
     new.exercises = Dictionary(assigned.map { ($0.name, $0.publicDigest) }) { $1 }
     let students = try new.open.gradebook.students()
     new.students = Dictionary(students.map { ($0.id, $0) }) { $1 }
+    new.extensions = Dictionary(grouping: try new.open.gradebook.extensions(), by: \.student)
     new.roomCode = try folder.updateCodes(from: new.open.gradebook)
     // Participants keep the deadlines of an exercise while it is broken.
     if new.settings.skippedNames.isEmpty || new.publicSettings == nil {

@@ -16,11 +16,16 @@ struct GradebookReview {
   private static let pauseFactor: Double = 10
 
   private let classroom: Classroom
+  /// Whether this server grades outdated results again by itself.
+  private let isGrading: Bool
   /// The newest change and the class's files at the last review.
   private var reviewed: (Int64, ClassVersion?) = (-1, nil)
   private var next: Date = .distantPast
 
-  init(_ classroom: Classroom) { self.classroom = classroom }
+  init(_ classroom: Classroom, isGrading: Bool) {
+    self.classroom = classroom
+    self.isGrading = isGrading
+  }
 
   mutating func update() throws {
     let start = Date()
@@ -35,7 +40,7 @@ struct GradebookReview {
       uploads.filter { $0.isGraded && lacksResult($0, records, open) }, recordsAgain: false)
     classroom.regrades.update(from: records, in: open)
     // An upgrade asks nothing of the instructor for results that are released.
-    let outdated = open.outdatedWarnings(in: grades) {
+    let outdated = open.outdatedWarnings(in: grades, isRegrading: isGrading) {
       $0.cause == .checks || !$0.isReleased || $0.withholdsPoints
     }
     classroom.warnings.replaceNotices(
@@ -69,7 +74,8 @@ struct GradebookReview {
     }.filter { listed.insert($0).inserted }
     let others = grades.rows.filter {
       $0.pieces.contains {
-        $0.grade.state == .held && !$0.grade.doubts.isDisjoint(with: [.time, .toolchain, .contract])
+        $0.grade.state == .held
+          && !$0.grade.doubts.isDisjoint(with: [.time, .toolchain, .contract, .decision])
       }
     }
     if !others.isEmpty { lines.append("Held: the work of \(others.map(\.student.id).abbreviated()).") }

@@ -51,7 +51,9 @@ package struct WorkshopServer {
     queue = GradingQueue(classroom, host: host, jobs: options.jobs, isSandboxed: options.isSandboxed)
     let router = try Router(classroom, gradesUploads: options.jobs > 0, language: options.language)
     do {
-      listener = try WebServer(timeoutSeconds: WorkshopProtocol.uploadSeconds).listen(
+      listener = try WebServer(
+        timeoutSeconds: WorkshopProtocol.uploadSeconds, onOversized: router.noteOversized
+      ).listen(
         on: .port(host: options.host, options.port)
       ) {
         await router.answer($0)
@@ -62,8 +64,7 @@ package struct WorkshopServer {
       )
     }
     Interrupt.catchAll()
-    open.gradebook.checkpointOnInterrupt()
-    Interrupt.beforeEnding { folder.store.checkpoint() }
+    open.gradebook.finishWritesOnInterrupt()
     try queue.reconcile()
   }
 
@@ -79,12 +80,10 @@ package struct WorkshopServer {
       }
     }
     let original = inode()
-    var review = GradebookReview(classroom)
+    var review = GradebookReview(classroom, isGrading: queue.jobs > 0)
     while inode() == original {
       classroom.refresh()
       classroom.warnings.attempt(.review) { try review.update() }
-      // A reader may have blocked the last checkpoint, or a worker was killed before its own.
-      gradebook.checkpoint()
       Thread.sleep(forTimeInterval: 1)
     }
     throw UsageError(

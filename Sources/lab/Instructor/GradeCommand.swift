@@ -31,7 +31,7 @@ struct GradeCommand: ParsableCommand {
       continue.
 
       A file whose owner, time or content is uncertain is held: it is listed with the command that \
-      resolves it, and its student's grade stays empty. The exit code is 4 if there is nothing to grade.
+      resolves it, and exports leave out its student's grade. The exit code is 4 if there is nothing to grade.
       """)
 
   @Argument(
@@ -144,13 +144,17 @@ struct GradeCommand: ParsableCommand {
     if cluster.cancel {
       return try run(in: OpenGradebook(Gradebook(copying: gradebook), warns: false)).cancelJobs()
     }
-    if cluster.place == .local, afterwards.release || !paths.isEmpty || gradesSentWork, !running.unsandboxed {
-      try GradingRun.requireSandbox()
-    }
     if afterwards.release, !FileManager.default.fileExists(atPath: gradebook) {
       throw GradebookError.missing(file: gradebook)
     }
+    let needsSandbox = cluster.place == .local && !running.unsandboxed
+    if needsSandbox, !afterwards.release, !paths.isEmpty || gradesSentWork { try GradingRun.requireSandbox() }
     let open = try OpenGradebook(Gradebook(file: gradebook))
+    if afterwards.release {
+      let item = try open.neededItem(week: week, assignment: assignment)
+      guard item.kind != .marked else { return Screen.say(verbatim: try open.releaseMarks(of: item)) }
+      if needsSandbox { try GradingRun.requireSandbox() }
+    }
     let grading = try run(in: open)
     if afterwards.release { return try grading.release(early: afterwards.early) }
     var next: String? = "lab gradebook" + open.option

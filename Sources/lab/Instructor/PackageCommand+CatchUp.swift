@@ -27,9 +27,12 @@ extension PackageCommand {
       throw UsageError("\(path) exists and has other content. Delete it, or name another file with --output")
     }
     for warning in try deadlineWarnings(for: code) { Screen.warn(warning) }
+    // First, so that no copy exists that the grader does not know of.
+    try Gradebook(file: gradebookPath).recordHandOut(of: code.stages, week: suite.week)
     try file.write(code.archive)
     Screen.say(
       "Wrote \(path), with the solution of \(code.stages.joined(separator: ", ")) in \(suite.language.name).")
+    Screen.say("\(gradebookPath) records this, so that copies of the code earn no points.")
     if programming.language == nil {
       for other in suite.languages.dropFirst() {
         Screen.say("For \(other.name), repeat this with --\(other.id).")
@@ -37,6 +40,12 @@ extension PackageCommand {
     }
     Screen.say(
       "Students run: lab start --catch-up \(URL(fileURLWithPath: path).lastPathComponent.asShellWord)")
+  }
+
+  /// The gradebook beside the settings.
+  private var gradebookPath: String {
+    let folder = settings?.parentPath ?? ""
+    return folder.isEmpty ? OpenGradebook.usualFile : folder + "/" + OpenGradebook.usualFile
   }
 
   /// Says which of the solved stages students can still earn points for.
@@ -47,11 +56,8 @@ extension PackageCommand {
     }
     let weeks = Lab.suites.map(CourseWeek.init)
     let settings = try SettingsFile(reading: path, weeks: weeks).settings
-    let gradebook = URL(fileURLWithPath: path).deletingLastPathComponent().appendingPathComponent(
-      "gradebook.sqlite"
-    ).path
     let grades = ClassGrades(
-      try Gradebook(copying: gradebook).classRecords(), settings: settings, weeks: weeks)
+      try Gradebook(copying: gradebookPath).classRecords(), settings: settings, weeks: weeks)
     return grades.openDeadlineWarnings(for: code.stages)
   }
 }

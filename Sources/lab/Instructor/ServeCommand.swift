@@ -143,6 +143,7 @@ struct ServeCommand: ParsableCommand {
       throw UsageError(warnings.joined(by: "\n") + "\nNothing was handed out. To do it anyway, add --early")
     }
     for warning in warnings where notDue.isEmpty { Screen.warn(warning) }
+    try open.gradebook.recordHandOut(of: first.stages, week: first.suite.week)
     for language in open.settings.settings.languages(of: first.suite) {
       let code = try CatchUpCode(through: stage) { $0.written(in: language) }
       Screen.say(

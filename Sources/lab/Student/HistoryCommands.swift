@@ -7,6 +7,7 @@ import ProgressDatabase
 import Projects
 import StudentCommands
 import TerminalOutput
+import WorkshopClient
 
 struct DiffCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
@@ -31,12 +32,24 @@ struct RestoreCommand: ParsableCommand {
   @OptionGroup var choice: VersionArgument
   @Flag(help: "List the recent and the passing versions instead.") var list: Bool = false
   @Flag(help: "With --list: list all versions.") var all: Bool = false
+  @Option(
+    help: ArgumentHelp(
+      "Fetch the code that you sent with this receipt, which lab status shows.", valueName: "number"))
+  var receipt: Int64?
 
   func validate() throws {
     if all, !list { throw ValidationError(translating: "--all needs --list") }
+    if receipt != nil, list || choice.version != nil {
+      throw ValidationError(translating: "--receipt takes no version, and no --list")
+    }
   }
 
   func run() throws {
+    if let receipt { return try restore(receipt: receipt) }
+    let course = try Lab.openCourse()
+    if Membership(of: course) != nil, Lab.startedSuites(in: course).isEmpty {
+      Screen.note("To fetch code that you sent: lab restore --receipt NUMBER")
+    }
     let (history, version) = try choice.resolve()
     guard !list else { return try HistoryScreen(history).showVersions(all: all) }
     try HistoryScreen(history).restore(VersionArgument.require(version, of: history.week))
@@ -73,6 +86,9 @@ struct VersionArgument: ParsableArguments {
   static func require(_ version: SourceVersion?, of week: String) throws -> SourceVersion {
     guard let version else {
       Screen.note("No such pass is stored yet. To list the versions: lab restore \(week) --list")
+      if Membership(of: try Lab.openCourse()) != nil {
+        Screen.note("To fetch code that you sent: lab restore --receipt NUMBER")
+      }
       throw ExitCodes.nothingRun
     }
     return version

@@ -64,7 +64,8 @@ struct StatusCommand: ParsableCommand {
     if !started.isEmpty || (settings.exists && projects.isEmpty) {
       let advice = next?.invitation ?? agenda.conclusion(inAll: started.map(\.week))
       for line in report.limited(to: named).lines(
-        course: settings.lines(for: report), next: advice, columns: Screen.columns() ?? .max)
+        course: settings.lines(for: report, marks: workshop?.hundredths ?? [:]), next: advice,
+        columns: Screen.columns() ?? .max)
       {
         Screen.say(verbatim: line)
       }

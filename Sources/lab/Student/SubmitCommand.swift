@@ -17,7 +17,8 @@ struct SubmitCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "submit", abstract: "Pack what will be graded, and show it.",
     discussion: """
-      Writes week1-submission.tar.gz beside the week's folder: your modules' sources and SUBMISSION.md, in which you say \
+      Builds your code as the grader will, and tries a seed of each stage. If it builds, this \
+      writes week1-submission.tar.gz beside the week's folder: your modules' sources and SUBMISSION.md, in which you say \
       with whom and with what you worked. On a terminal, it asks for the missing answers. You hand the file in yourself, or with --send after lab join.
 
       With the name of an assignment, as lab status shows it, the file has that name and contains every week that the \
@@ -29,8 +30,13 @@ struct SubmitCommand: ParsableCommand {
     String?
   @Option(help: ArgumentHelp("The assignment, in place of <week>.", valueName: "name")) var assignment:
     String?
-  @Flag(help: "Read the archive back, build it, and run a few seeds as the grader will.") var check = false
+  @Flag(help: "Also read the archive back, and run a few seeds as the grader will.") var check = false
+  @Flag(help: "Go on without building, for example with code that does not build.") var force: Bool = false
   @Flag(help: "Hand it in to the server that you have joined, and print the receipt.") var send: Bool = false
+
+  func validate() throws {
+    if check, force { throw ValidationError(translating: "--check builds the code, so leave out --force") }
+  }
 
   func run() throws {
     let course = try Lab.openCourse()
@@ -51,6 +57,7 @@ struct SubmitCommand: ParsableCommand {
     }
     let suites =
       try item?.weeks.map { try Lab.suite(in: course, named: $0) } ?? [Lab.suite(in: course, named: week)]
+    for suite in suites { course.warnIfInCopy(of: suite, from: Lab.currentFolder) }
     let name = item?.name ?? suites[0].week
     let form = FormCheck(
       course: course, work: name + (send ? " --send" : ""),
@@ -64,6 +71,8 @@ struct SubmitCommand: ParsableCommand {
     }
     guard problems.isEmpty else { throw UsageError(problems.joined(by: "\n")) }
     let packed = try results.map { try $0.get() }
+    let programs =
+      try force ? [] : zip(suites, packed).map { try build($1.sources, of: $0, for: name, in: course) }
     let archive = course.folder.appendingPathComponent("\(name)-submission.tar.gz")
     do { try PackedSubmission.archive(of: packed).writePrivately(to: archive) } catch {
       throw NotWritable(path: archive.path, reason: Text(verbatim: error.localizedDescription))
@@ -72,25 +81,29 @@ struct SubmitCommand: ParsableCommand {
     func versions(of suite: Suite) -> VersionCheck {
       VersionCheck(suite, in: course, graderVersions: settings.settings.graderVersions)
     }
-    var gradedPrograms: [String] = []
     for (suite, packed) in zip(suites, packed) {
       if suites.count > 1 { Screen.say("\n" + Screen.paint(Text(verbatim: suite.week + "/"), .bold)) }
       for line in try Self.lines(packed, suite, in: course.folder(of: suite)) { Screen.say(line) }
-      if check {
-        gradedPrograms.append(
-          try checkArchive(archive, packed.sources.digest, suite, course, versions(of: suite)))
+      if check { try checkArchive(archive, packed.sources.digest, suite, versions(of: suite)) }
+    }
+    if let item {
+      Screen.say("\nGraded in \(item.name): \(item.stages.joined(separator: ", "))")
+    } else {
+      Screen.say()
+    }
+    for (suite, program) in zip(suites, programs) where !isProject {
+      for stage in suite.stages where item?.stages.contains(stage.id) ?? true {
+        Screen.say(StageTrial.line(for: stage, program: program))
       }
     }
-    if let item { Screen.say("\nGraded in \(item.name): \(item.stages.joined(separator: ", "))") }
     if let membership {
-      try membership.handIn(archive, for: name, in: settings.schedule)
+      try membership.handIn(archive, for: name, builds: !force, in: settings.schedule)
       if isPlain, let item { sayOtherAssignments(than: item, in: settings.schedule) }
     } else {
       Screen.say("\nHand in this file: \(archive.path)")
       if !isProject, Membership(of: course) != nil {
         Screen.say("Nothing was sent. To send it: lab submit \(name) --send")
       }
-      if !check { Screen.say("To see that it builds for the grader, too: lab submit \(name) --check") }
     }
     for (suite, packed) in zip(suites, packed) where !isProject {
       settings.warnUnlessAccepted(suite.written(in: packed.sources.language))
@@ -103,19 +116,42 @@ struct SubmitCommand: ParsableCommand {
           "This file earns no points for \(provided.joined(separator: ", ")), because that is catch-up code.")
       }
     }
-    for suite in suites { course.warnIfInCopy(of: suite, from: Lab.currentFolder) }
     if item == nil, let next = settings.nextAssignment(with: name), next.weeks.count > 1 {
       Screen.warn("\(next.name) has stages of other weeks too. To pack all of it: lab submit \(next.name)")
     }
     // Last, because it takes a while, and a deadline may be near.
-    for (suite, program) in zip(suites, gradedPrograms) where !isProject {
+    for (suite, program) in zip(suites, programs) where check && !isProject {
       try runAsGrader(program, of: suite, for: item, in: course)
+    }
+  }
+
+  /// Builds the sources with the course's own files, and returns the program. A failure ends the command.
+  private func build(_ sources: GradedSources, of suite: Suite, for work: String, in course: Course) throws
+    -> String
+  {
+    let stop: Text =
+      send
+      ? "Nothing was sent. To send it anyway: lab submit \(work) --send --force"
+      : "Nothing was packed. To pack it anyway: lab submit \(work) --force"
+    let progress = ProgressLine()
+    progress.begin("building it as the grader will")
+    do {
+      defer { progress.erase() }
+      try suite.requireRunnable()
+      let graded = try GradedPackage.write(
+        sources.files, for: suite, to: course.hidden.appendingPathComponent("check"))
+      return try WeekBuild(suite.written(in: sources.language), in: graded).build()
+    } catch let failure as BuildFailure {
+      Screen.complain("\(suite.week) does not build:")
+      Screen.note(failure.text + "\n" + stop)
+      throw ExitCodes.didNotBuild
+    } catch {
+      throw UsageError(Text(describing: error) + "\n" + stop)
     }
   }
 
   private func runAsGrader(_ program: String, of suite: Suite, for item: GradeItem?, in course: Course) throws
   {
-    try suite.requireRunnable()
     // Only in an exercise does the grader replace files of the student's module.
     let own = suite.exercise == nil ? program : try WeekBuild(suite, in: course).build()
     let trial = GraderTrial(
@@ -217,10 +253,9 @@ struct SubmitCommand: ParsableCommand {
     return lines
   }
 
-  /// Returns the program that it built.
   private func checkArchive(
-    _ archive: URL, _ digest: String, _ suite: Suite, _ course: Course, _ versions: VersionCheck
-  ) throws -> String {
+    _ archive: URL, _ digest: String, _ suite: Suite, _ versions: VersionCheck
+  ) throws {
     let sources: GradedSources
     do { sources = try GradedSources(SubmissionReader().read(archive.path), for: suite) } catch {
       throw LabError(translatable: "\(archive.path) \(error)")
@@ -229,16 +264,11 @@ struct SubmitCommand: ParsableCommand {
       throw LabError(
         translatable: "the archive does not read back as what was packed. Type: lab submit \(suite.week)")
     }
-    Screen.note("\nbuilding it as the grader will …")
-    let graded = try GradedPackage.write(
-      sources.files, for: suite, to: course.hidden.appendingPathComponent("check"))
-    let program = try WeekBuild(suite, in: graded).build()
     let result: Text =
       versions.newerRelease.map {
         "It reads back as it was packed, and builds with your \($0). The grader may have an older version."
       }
       ?? "It reads back as it was packed, and builds for the grader."
     Screen.say("\n" + Screen.paint("✔", .green) + " " + result)
-    return program
   }
 }

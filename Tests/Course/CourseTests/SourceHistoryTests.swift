@@ -150,7 +150,6 @@ struct SourceHistoryTests {
         ScenarioRecord(ScenarioResult(scenario: stage.scenarios[0], outcome: .failed), in: stage), run: run)
       _ = try store.storeSources(files, week: "week1", isTested: true)
     }
-    try store.flush()
     let size = try Data(contentsOf: URL(filePath: course.database)).count
     #expect(try store.sourceVersions(week: "week1").count == 1_000)
     #expect(size < 10_000_000)

@@ -103,7 +103,7 @@ struct GradeCommandTests {
     defer { try? FileManager.default.removeItem(at: folder) }
     try handIn("fay", CafeCode.wrongEcho())
     let settings = folder.appendingPathComponent("course.yaml")
-    try Data("weeks:\n  week0:\n    due: 2100-01-01\n".utf8).write(to: settings)
+    try Data("time_zone: UTC\nweeks:\n  week0:\n    due: 2100-01-01\n".utf8).write(to: settings)
     let graded = try grade("--json").wait()
     #expect(graded.status == 0, "\(graded.errors)")
     let submissions = try #require(try Document(graded.output).top["submissions"] as? [[String: Any]])
@@ -116,7 +116,7 @@ struct GradeCommandTests {
     #expect(early.errors.contains("accepts submissions until 2100-01-01 23:59"))
     let book = try Gradebook(reading: folder.appendingPathComponent("gradebook.sqlite").path)
     let key = try book.seedKey(week: "week0")
-    try Data("weeks:\n  week0:\n    due: 2020-01-01\n".utf8).write(to: settings)
+    try Data("time_zone: UTC\nweeks:\n  week0:\n    due: 2020-01-01\n".utf8).write(to: settings)
     let released = try LabProcess(release, in: folder).wait()
     #expect(released.status == 0, "\(released.errors)")
     #expect(released.output.contains("failing runs"), "\(released.output)")

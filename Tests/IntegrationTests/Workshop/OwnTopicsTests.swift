@@ -20,7 +20,7 @@ struct OwnTopicsTests {
     }
     try term.shell("mkdir out")
     for format in ["csv", "json", "canvas", "moodle", "nbgrader", "gradescope", "autolab"] {
-      let selection = ["gradescope", "autolab"].contains(format) ? " --assignment \(work)" : ""
+      let selection = ["csv", "json", "nbgrader"].contains(format) ? "" : " --assignment \(work)"
       texts.append(try term.lab("gradebook --export \(format) out/\(format)" + selection))
     }
     try term.lab("gradebook --report out/class.html")

@@ -33,6 +33,7 @@ struct ReleasedExerciseTests {
       try LabProcess.waitUntil(seconds: 600, stepMicroseconds: 500_000) {
         try workshop.process.errorsSoFar.contains("replaced an outdated result") && workshop.warnings() == ""
       })
+    #expect(!workshop.process.errorsSoFar.contains("To grade again"))
     try term.lab("gradebook --export csv now.csv")
     #expect(
       try term.read("now.csv")

@@ -34,8 +34,8 @@ struct ServedTermTests {
   func `A random term has the same grades through files and through a server that is restored`(seed: UInt64)
     throws
   {
-    var files = try RandomTerm(seed: seed)
-    var served = try RandomTerm(seed: seed)
+    var files = try RandomTerm(seed: seed, isChronological: true)
+    var served = try RandomTerm(seed: seed, isChronological: true)
     let term = served.term
     let workshop = try RunningWorkshop(term)
     var random = RandomStream(seed: ~seed)

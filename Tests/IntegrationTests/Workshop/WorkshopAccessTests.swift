@@ -53,7 +53,8 @@ struct WorkshopAccessTests {
       let allowed: [String?] =
         switch route {
         case .home, .boardPage, .projectorPage, .join: tokens
-        case .progress, .raiseHand, .lowerHand, .submit, .receipt, .results, .feedback, .catchUp, .share,
+        case .progress, .raiseHand, .lowerHand, .submit, .submission, .receipt, .results, .feedback, .catchUp,
+          .share,
           .replies:
           [bo]
         case .board, .helped, .take, .release, .reply, .sharedWork, .sharedDiagram: [board]

@@ -135,7 +135,7 @@ struct WorkshopDayTests {
       try workshop.lab("test", "0A", in: course.folder, status: 1).contains("new deadlines or catch-up code"))
     let changed = try status(in: course.folder, with: "Your own deadline for day1 is 2091-02-05", workshop)
     let file = try #require(changed.firstMatch(of: /--catch-up (\S+python\S+)/)?.1)
-    #expect(changed.contains("2091-02-03 23:59") && !changed.contains("swift.tar.gz"), "\(changed)")
+    #expect(changed.contains("2091-02-05 23:59  day1") && !changed.contains("swift.tar.gz"), "\(changed)")
     #expect(
       try workshop.lab("start", "--catch-up", String(file), in: course.folder).contains("solution of 0A, 0B"))
 

@@ -127,6 +127,10 @@ struct WorkshopErrorTests {
       try course.shell("head -c 1200000 /dev/urandom | base64 | sed 's/^/#/' > src/cafe/large.py").status == 0
     )
     #expect(try workshop.lab("submit", "--send", in: course.folder, status: 64).contains("at most 1048576"))
+    #expect(
+      LabProcess.waitUntil {
+        workshop.process.errorsSoFar.contains(/\d:\d\d  no receipt, week0 from ana: .*1 MiB/)
+      })
   }
 
   @Test func `On a full disk, nobody gets a receipt, the board says why, and the server recovers`() throws {
@@ -134,9 +138,11 @@ struct WorkshopErrorTests {
     func limitFiles(to size: String) throws {
       #expect(try course.shell("prlimit --pid \(workshop.process.pid) --fsize=\(size):").status == 0)
     }
-    try limitFiles(to: "1")
+    // Less than a page of the database, but enough for the log.
+    try limitFiles(to: "2000")
     #expect(try workshop.lab("submit", "--send", in: course.folder, status: 75).contains("stored nothing"))
     #expect(try workshop.client.send(.board, token: workshop.boardToken).text.contains("workshop.sqlite"))
+    #expect(workshop.process.errorsSoFar.contains("no receipt, week0 from ana"))
     try limitFiles(to: "unlimited")
     #expect(try workshop.lab("submit", "--send", in: course.folder).contains("Receipt 1:"))
     #expect(try LabProcess.waitUntil { try term.points(in: "week0")["ana"] == "to grade" })

@@ -10,6 +10,8 @@ import WorkshopAPI
 /// Simulated participants, each on a thread of their own.
 private final class Crowd: Sendable {
   let receipts: Mutex<[(student: String, receipt: Receipt)]> = Mutex([])
+  /// The uploads that got no receipt at first.
+  let failures: Mutex<Int> = Mutex(0)
   private let group: DispatchGroup = DispatchGroup()
 
   var isFinished: Bool { group.wait(timeout: .now()) == .success }
@@ -28,7 +30,10 @@ private final class Crowd: Sendable {
       guard
         let receipt = try? client.send(.submit, "?work=week0", token: token, body: archive).decoded(
           Receipt.self)
-      else { return false }
+      else {
+        failures.withLock { $0 += 1 }
+        return false
+      }
       receipts.withLock { $0.append((student, receipt)) }
       return true
     }
@@ -165,6 +170,7 @@ struct WorkshopLoadTests {
         + "\(delays.max() ?? 0) s; receipts after a median of \(waits[waits.count / 2]) s and at most \(waits.last ?? 0) s; "
         + "their details after a median of \(details[details.count / 2]) s and at most \(details.last ?? 0) s; "
         + "\(ungraded ?? 0) not graded at the end, of which \(provisional) have a provisional result")
+    #expect(crowd.failures.withLock { $0 } == 0 && waits.allSatisfy { $0 < 1 })
     #expect(refused.withLock { $0 } == 0 && delays.count == 300 * rounds && delays.allSatisfy { $0 <= 2 })
   }
 

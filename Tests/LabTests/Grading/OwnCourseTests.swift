@@ -98,7 +98,7 @@ struct OwnCourseTests {
       try lab("gradebook", "--export", format, format + ".out")
     }
     #expect(try read("csv.out").contains("cy,Cy Park,,B,19.00,,,,14.25"))
-    #expect(try read("canvas.out").contains(",,,,,80.00,"))
+    #expect(try read("canvas.out").contains(",,,,,80.00\r\n"))
     #expect(try read("canvas.out").contains("Bo Kim,,bo,bo,A,90.00"))
     #expect(try read("moodle.out").contains("cy,Cy Park,,19.00"))
     #expect(try read("nbgrader.out").contains(",cy,Park,Cy,,50.00,31.00,19.00,80.00"))
@@ -128,7 +128,7 @@ struct OwnCourseTests {
         "<td><code>1E</code></td><td>A linearizable key-value service (bonus)</td>"))
   }
 
-  @Test(arguments: ["csv", "canvas", "moodle", "json"])
+  @Test(arguments: ["csv", "json"])
   func `Week 0 and the elective are exported only if the settings list them`(format: String) throws {
     try makeClass()
     for settings in ["", SampleFiles.settings] {

@@ -109,6 +109,7 @@ struct AgendaTests {
   @Test func `A left-out stage is suggested if an assigned one needs it, and a bonus comes last`() throws {
     try term.write(
       """
+      time_zone: UTC
       assignments: {first: {stages: [2A, 2C], due: 2099-01-01}}
       weeks: {week2: {stages: {2A: {required: no}, 2B: {points: 0}}}}
       """, to: "course.yaml")
@@ -144,6 +145,7 @@ struct AgendaTests {
   {
     try term.write(
       """
+      time_zone: UTC
       assignments: {day1: {stages: [1A], due: 2099-01-01}, day2: {stages: [2A], due: 2099-01-02}}
       weeks: {week1: {stages: {1B: {points: 0}}}}
       """, to: "course.yaml")

@@ -34,9 +34,9 @@ struct CatchUpGradingTests {
     #expect(try term.read("pages/bo-week1.md").contains("1B is catch-up code, which earns no points"))
   }
 
-  /// The student's own submissions have 9 and then 4 points in 1B. As always, `best` counts what is graded so far.
+  /// The student's own submissions have 9 and then 4 points in 1B.
   @Test(
-    arguments: [("latest", [1], nil), ("latest", [0], 4), ("best", [0, 1], nil), ("best", [1], 9)]
+    arguments: [("latest", [1], nil), ("latest", [0], 4), ("best", [0, 1], nil), ("best", [1], nil)]
       as [(String, [Int], Int?)],
     [Grade.State.waiting, .labError])
   func `A provided stage is pending while the submission that it counts from is`(
@@ -53,11 +53,13 @@ struct CatchUpGradingTests {
       records.results[work] = nil
       if state == .labError { records.labErrors.insert(work) }
     }
-    let grade = ClassGrades(records, settings: open.schedule.settings, weeks: open.schedule.course).rows[0]
-      .cells[0]
+    let row = ClassGrades(records, settings: open.schedule.settings, weeks: open.schedule.course).rows[0]
+    let grade = row.cells[0]
     #expect(grade.state == (sample.points == nil ? state : .graded))
     #expect(grade.hundredths == sample.points.map { 100 * (15 + $0 + Suites.week1.stages[2].maxPoints) })
-    #expect(grade.notes.contains { $0.english.contains("ana.tar.gz") } == grade.isPending)
+    #expect(
+      grade.notes.contains { $0.english.contains("ana.tar.gz") }
+        == (grade.isPending && row.pieces[0].awaited.isEmpty))
   }
 
   @Test func `A student's file about followers that catch up is not a marker, and a copy of a marker is`() {
@@ -78,16 +80,44 @@ struct CatchUpGradingTests {
     #expect(try term.points()["ana"] == "9")
   }
 
-  @Test func `JPlag gets the provided code as base code, and a deleted marker is reported`() throws {
+  @Test func `JPlag gets the provided code as base code, once a marker shows that the class has it`() throws {
     let term = try Term()
     try term.submit("ana", "1A 1B=4", at: "2020-09-12 10:00")
     try catchUp("ana", in: term)
     try catchUp("bo", in: term, keepsMarker: false)
     try term.submit("cy", at: "2020-09-12 10:00")
-    let output = try term.lab("gradebook --jplag out --week week1")
+    try term.lab("gradebook --jplag out --week week1")
     #expect(try term.files(in: "out/starter") == ["Sources", "catch-up-1A", "catch-up-1B"])
     #expect(try term.read("out/submissions/ana/own-1A/Sources/Raft/Code.swift") == "// 1A 1B=4")
-    #expect(Set(output.matches(of: /(\w+) is graded in 1A, 1B/).map(\.1)) == ["bo"])
+    #expect(try term.points()["bo"] == "\(Suites.week1.stages[2].maxPoints)")
+  }
+
+  @Test func `Code that was handed out earns no points without its marker, and own code does`() throws {
+    let term = try Term(settings: "time_zone: UTC\n")
+    try term.lab("package --solution-through 1B")
+    try catchUp("bo", in: term, keepsMarker: false)
+    try term.submit("cy", "1A 1B 1C", at: "2020-09-22 10:00")
+    #expect(try term.points() == ["ana": "–", "bo": "20", "cy": "55", "dee": "–"])
+  }
+
+  @Test(arguments: Suites.all.filter { $0.kind != .introduction }.map(\.week))
+  func `Each stage's catch-up code is recognized without its marker, in each language`(name: String) throws {
+    let week = try #require(Suites.all.first { $0.week == name })
+    for suite in week.languages.map(week.written(in:)) {
+      let term = try Term(settings: "topics: [\(name)]\n")
+      let stages = CatchUpCode.availableStages(of: suite, in: LabProcess.repository)
+      let gradebook = try term.open().gradebook
+      try gradebook.recordHandOut(of: stages, week: name)
+      for (stage, student) in zip(stages, ["ana", "bo", "cy", "dee"]) {
+        for (path, content) in try CatchUpCode(suite, through: stage, in: LabProcess.repository).files
+        where CatchUpMarker.stages(ofPath: path).isEmpty {
+          try term.write(content, to: "in/\(student)/\(name)/\(path)")
+        }
+      }
+      try term.grade("in", for: name)
+      let found = try gradebook.classRecords().catchUpStages.values.map { $0.sorted() }
+      #expect(Set(found) == Set(stages.indices.map { Array(stages[...$0]) }), "\(suite.language.id)")
+    }
   }
 
   @Test func `Packaging warns while students can still earn the points`() throws {

@@ -53,7 +53,7 @@ struct AssignmentTests {
     try term.lab("gradebook --export canvas out.csv")
     let lines = try term.read("out.csv").split(separator: "\r\n")
     #expect(
-      lines[0].hasSuffix("Section,Homework 1 (71),hw2,report") && lines[2].hasSuffix("27.00,22.50,"),
+      lines[0].hasSuffix("Section,Homework 1 (71),hw2") && lines[2].hasSuffix("27.00,22.50"),
       "\(lines)")
     try term.lab("gradebook --export csv week.csv --by week")
     #expect(try term.read("week.csv").contains("ana@x.edu,,31.50,18.00,"))
@@ -113,9 +113,9 @@ struct AssignmentTests {
     try term.lab("gradebook excuse ana report --reason hospital")
     // Only hw1 counts, with 10 of 30.
     #expect(try total(of: "ana", in: term) == 3_333)
-    try term.lab("gradebook --export canvas canvas.csv")
-    #expect(try term.read("canvas.csv").contains("10.00,EX,EX"))
-    #expect(try term.lab("gradebook --export moodle moodle.csv").contains("ana in hw2"))
+    try term.lab("gradebook --export canvas canvas.csv --assignment hw2")
+    #expect(try term.read("canvas.csv").contains(/Ana Lee.*,EX\r\n/))
+    #expect(try term.lab("gradebook --export moodle moodle.csv --assignment hw2").contains("ana in hw2"))
     #expect(try term.lab("gradebook excuse ana hw2 --undo --reason back").contains("hw2 excused → 0"))
   }
 
@@ -156,12 +156,12 @@ struct AssignmentTests {
   ])
   func `A mistake in the settings is refused with its line`(text: String, reason: String) {
     let settings =
-      "weeks:\n  week1: {weight: 1, stages: {1C: {due: 2020-01-01}}}\nassignments:\n  "
+      "time_zone: UTC\nweeks:\n  week1: {weight: 1, stages: {1C: {due: 2020-01-01}}}\nassignments:\n  "
       + text.replacing("week1]", with: "1a]")
     let error = #expect(throws: SettingsError.self) {
       try CourseSettings(settings, file: "f", course: Suites.all.map(CourseWeek.init))
     }
-    #expect(error?.words.contains(reason) == true && error?.line ?? 0 >= 4, "\(error?.description ?? "")")
+    #expect(error?.words.contains(reason) == true && error?.line ?? 0 >= 5, "\(error?.description ?? "")")
   }
 
   @Test func `A student sees the assignments, and packs one for the grader`() throws {

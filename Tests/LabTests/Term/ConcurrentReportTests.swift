@@ -8,7 +8,7 @@ import Testing
 struct ConcurrentReportTests {
   @Test(arguments: [false, true])
   func `Each change is logged once, with its cause`(secondCommandReportsFirst: Bool) throws {
-    let term = try Term(settings: "weeks: {week1: {due: 2020-10-11}}")
+    let term = try Term(settings: "time_zone: UTC\nweeks: {week1: {due: 2020-10-11}}")
     try term.upload("in/ana.tar.gz")
     try term.grade("in", received: "2020-09-01")
     let first = try term.open()

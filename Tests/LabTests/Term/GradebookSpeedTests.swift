@@ -38,21 +38,23 @@ struct GradebookSpeedTests {
       .flatMap { stage in
         stage.scenarios.map { ScenarioRecord(.init(scenario: $0, outcome: .passed), in: stage) }
       }
-      for (index, id) in ids.enumerated() {
-        let digest = "\(id) \(assignment.name)"
-        let time = (assignment.rules.due?.milliseconds ?? 0) + (index % 5 - 3) * 90_000_000
-        let submission = NewSubmission(
-          student: id, week: scope.week, digest: digest, files: [:], receivedMilliseconds: time, source: id,
-          timeSource: .table,
-          assignment: scope.assignment, stages: scope.stages)
-        let attempt = NewAttempt(
-          week: scope.week, digest: digest, conditions: conditions, sandbox: "", labVersion: "",
-          labKitVersion: "", stages: stages,
-          settings: settings, reason: "")
-        _ = try open.gradebook.receive(submission)
-        guard case .begun(let begun) = try open.gradebook.begin(attempt) else { continue }
-        for score in scenarios { try open.gradebook.record(score, attempt: begun) }
-        try open.gradebook.finish(begun, AttemptEnd(outcome: "passed"))
+      try open.gradebook.inOneTransaction {
+        for (index, id) in ids.enumerated() {
+          let digest = "\(id) \(assignment.name)"
+          let time = (assignment.rules.due?.milliseconds ?? 0) + (index % 5 - 3) * 90_000_000
+          let submission = NewSubmission(
+            student: id, week: scope.week, digest: digest, files: [:], receivedMilliseconds: time, source: id,
+            timeSource: .table,
+            assignment: scope.assignment, stages: scope.stages)
+          let attempt = NewAttempt(
+            week: scope.week, digest: digest, conditions: conditions, sandbox: "", labVersion: "",
+            labKitVersion: "", stages: stages,
+            settings: settings, reason: "")
+          _ = try open.gradebook.receive(submission)
+          guard case .begun(let begun) = try open.gradebook.begin(attempt) else { continue }
+          for score in scenarios { try open.gradebook.record(score, attempt: begun) }
+          try open.gradebook.finish(begun, AttemptEnd(outcome: "passed"))
+        }
       }
     }
     for name in ["1B", "3A"] { try term.lab("gradebook extend all \(name) '1 day' --reason outage") }

@@ -15,6 +15,11 @@ struct MarkTests {
     return try term.lab("gradebook import marks.csv --assignment report " + flags, status: status)
   }
 
+  @Test func `A mark may have an exponent`() throws {
+    try importing("id,points\nana,1.75E+01\n")
+    #expect(try term.points(in: "report")["ana"] == "17.5")
+  }
+
   private func mark(in name: String = "report") throws -> String? { try term.points(in: name)["ana"] }
 
   @Test(arguments: [
@@ -101,7 +106,7 @@ struct MarkTests {
     try importing("id,points\nana,30\nbo,EX\ncy,1\ndee,2\n")
     #expect(
       try term.lab("gradebook --export moodle out.csv --assignment report").contains(
-        "Moodle removes an existing grade"))
+        "Excused, and not exported"))
     try term.write(
       "Identifier,Full name,Grade,Maximum Grade,Last modified (grade)\nParticipant 1,Ana Lee,,100.00,-\n",
       to: "ws.csv")

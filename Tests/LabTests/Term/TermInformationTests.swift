@@ -86,7 +86,7 @@ struct TermInformationTests {
     let term = try Term(settings: Term.deadlines.replacing("2020-10-11", with: "2999-10-11"))
     try term.submit("ana", "1A 1C", at: "2020-09-14 12:00")
     #expect(try term.lab("gradebook --export canvas week.csv").contains("add: --by assignment"))
-    #expect(try term.read("week.csv").contains("Section,week1 Raft,week2"))
+    #expect(try term.read("week.csv").contains(/Section,week1 Raft\r\n/))
     try term.lab("gradebook --export canvas each.csv --week week1 --by assignment")
     let lines = try term.read("each.csv").split(separator: "\r\n")
     #expect(lines[0].hasSuffix("Section,week1 Raft: 1A,week1 Raft: 1B,week1 Raft: 1C"))
@@ -96,10 +96,8 @@ struct TermInformationTests {
   @Test func `A drop after an accidental upload is printed, with the command that undoes it`() throws {
     let term = try Term(settings: "")
     try term.submit("ana", at: "2020-09-01")
-    let said = try term.submit("ana", Term.broken, at: "2020-09-02")
-    #expect(
-      said.contains(/! ana +week1 115 → 0.*new submission ana.tar.gz/) && said.contains("does not build"),
-      "\(said)")
+    let said = try term.submit("ana", "nothing", at: "2020-09-02")
+    #expect(said.contains(/! ana +week1 115 → 0.*new submission ana.tar.gz/), "\(said)")
     let command = try #require(said.firstMatch(of: /lab (gradebook choose .*)/)).1
     #expect(try term.lab(String(command)).contains("week1 0 → 115"))
     try term.submit("ana", "1A", at: "2020-09-03")

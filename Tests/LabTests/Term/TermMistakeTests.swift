@@ -71,7 +71,7 @@ struct TermMistakeTests {
       try term.lab("gradebook set ana week0 2 --reason copied").contains("week0 5 → 2 — grade set to 2"))
   }
 
-  @Test func `Edited settings name the excuse that covers more, and scale the marks`() throws {
+  @Test func `Edited settings hold an excuse that would cover more, and scale the marks`() throws {
     let term = try Term(settings: Term.deadlines + "assignments: {report: {points: 40}}")
     try term.submit("ana", "1B", at: "2020-09-01")
     try term.lab("gradebook excuse ana week1-1A --reason ill")
@@ -79,7 +79,7 @@ struct TermMistakeTests {
     try term.lab("gradebook import marks.csv --assignment report")
     try term.write("assignments: {report: {points: 20}}", to: "course.yaml")
     let said = try term.change { _ in }
-    #expect(said.contains("the excuse for week1-1A now covers more stages of week1"), "\(said)")
+    #expect(said.contains(/ana +week1 23.53 → held/), "\(said)")
     #expect(said.contains("Its marks are scaled") && said.contains("report 30 → 15"), "\(said)")
   }
 

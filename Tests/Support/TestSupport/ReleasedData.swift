@@ -1,4 +1,5 @@
 import Foundation
+import GRDB
 import Platform
 
 /// The data that releases wrote. Where none is named, it is the first. Three releases had version 0.1.0, so their folders also name the commit.
@@ -12,5 +13,19 @@ package enum ReleasedData {
     try FileManager.default.copySources(
       at: Self.folder.deletingLastPathComponent().appendingPathComponent(release + "/gradebook"), to: folder)
     return folder
+  }
+
+  /// Makes a database like one whose writer was killed before any checkpoint: all of its content is in the write-ahead log.
+  package static func moveIntoLog(_ file: String) throws {
+    let origin = try Scratch.folder().appendingPathComponent("origin.sqlite").path
+    let writer = try DatabaseQueue(path: origin)
+    try writer.inDatabase { try $0.execute(sql: "PRAGMA journal_mode = WAL; PRAGMA wal_autocheckpoint = 0") }
+    try DatabaseQueue(path: file).backup(to: writer)
+    for ending in ["", "-wal"] {
+      try Data(contentsOf: URL(filePath: origin + ending)).write(to: URL(filePath: file + ending))
+    }
+    try writer.close()
+    let size = try FileStatus(atPath: file).size
+    precondition(size <= 4_096, "the file has only its header")
   }
 }

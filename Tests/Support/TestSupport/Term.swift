@@ -126,7 +126,9 @@ package struct Term {
       let item = try Suites.all.first { $0.week == name }.map(open.item(for:)) ?? open.assignment(name)
       var options = open.intakeOptions(for: item)
       options.received = try received.map { try open.date($0) }
-      options.times = try times.map { try SubmissionTimes(Data($0.utf8), name: "times.csv", timeZone: .gmt) }
+      options.times = try times.map {
+        try SubmissionTimes(Data($0.utf8), name: "times.csv", timeZone: open.settings.settings.timeZone)
+      }
       (options.updatesTeams, options.correctsTimes) = (updatesTeams, correctsTimes)
       let host = GradingHost(
         currentSuites: { Suites.all }, checkPrivateScenarios: { _ in }, install: { _ in },

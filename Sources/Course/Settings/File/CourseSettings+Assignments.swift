@@ -25,7 +25,7 @@ extension CourseSettings {
       if let list { try add(list, to: &assignment, among: stages, reader) }
       lines.append(line)
       for entry in entries {
-        try reader.read(entry, into: &assignment.rules, timeZone: timeZone)
+        try reader.read(entry, into: &assignment.rules)
         if entry.key == .title { warnings += reader.commentWarning(entry) }
         guard entry.key == .weight else { continue }
         if list != nil, let week = weeks.filter({ $0.value.weight != nil }).keys.min() {

@@ -33,11 +33,12 @@ extension CourseSettings {
   ///   - stages: The ids of their stages, by week.
   ///   - exercises: Those of the weeks that are exercises.
   ///   - skipsUnknownWork: Whether an unknown week or stage is skipped, because its exercise may be missing here.
+  ///   - defaultTimeZone: The zone of due dates if the text names none. Without it, that is an error.
   ///
   /// Throws `SettingsError` for anything that means nothing: a key, a value, a week.
   public init(
     _ text: String, file: String, weeks: [String], stages: [String: [String]] = [:], exercises: [String] = [],
-    skipsUnknownWork: Bool = false
+    skipsUnknownWork: Bool = false, defaultTimeZone: TimeZone? = nil
   )
     throws(SettingsError)
   {
@@ -47,7 +48,8 @@ extension CourseSettings {
     let entries = try reader.entries(of: reader.document(), among: Key.ofCourse)
     let known: WeekStages = weeks.map { ($0, stages[$0] ?? []) }
     // The time zone first, for dates mean nothing without it.
-    for entry in entries where entry.key == .time_zone { timeZone = try reader.timeZone(entry) }
+    reader.courseTimeZone = try entries.first { $0.key == .time_zone }.map(reader.timeZone) ?? defaultTimeZone
+    timeZone = reader.courseTimeZone ?? timeZone
     for entry in entries {
       switch entry.key {
       case .course:
@@ -59,7 +61,7 @@ extension CourseSettings {
       case .submissions_per_hour: submissionsPerHour = try reader.number(entry, in: 1...1_000)
       case .topics: try readTopics(entry, among: known, reader)
       case .time_zone, .weeks, .assignments: break
-      default: try reader.read(entry, into: &rules, timeZone: timeZone)
+      default: try reader.read(entry, into: &rules)
       }
     }
     let mapping = entries.first { $0.key == .weeks }
@@ -74,11 +76,11 @@ extension CourseSettings {
       }
       var own = rules
       for entry in try reader.entries(of: node, line: line, among: Key.ofWeek) {
-        try reader.read(entry, into: &own, timeZone: timeZone)
+        try reader.read(entry, into: &own)
         if entry.key == .title { warnings += reader.commentWarning(entry) }
         if entry.key == .stages {
           own.stages = try reader.stages(
-            entry, among: stages[week] ?? [], timeZone: timeZone, skipped: &skippedNames)
+            entry, among: stages[week] ?? [], skipped: &skippedNames)
         }
         if entry.key == .weight { try checkKind(of: own.weight, at: entry, reader) }
       }
@@ -88,13 +90,6 @@ extension CourseSettings {
     applyTopics(among: known, lines: weekLines, reader)
     if let entry = entries.first(where: { $0.key == .assignments }) {
       try readAssignments(entry, stages: known, exercises: exercises, reader)
-    }
-    if !entries.contains(where: { $0.key == .time_zone }),
-      allRules.contains(where: { $0.due != nil || $0.hasStageDueDates })
-    {
-      warnings.append(
-        "\(file) has due dates but no time zone, so UTC is assumed. Add a line such as: time_zone: Asia/Seoul"
-      )
     }
   }
 
@@ -112,13 +107,17 @@ extension CourseSettings {
   }
 
   /// Reads the settings for a course's weeks, and warns about weights that may not be what their author meant.
-  public init(_ text: String, file: String, course: [CourseWeek], skipsUnknownWork: Bool = false)
+  public init(
+    _ text: String, file: String, course: [CourseWeek], skipsUnknownWork: Bool = false,
+    defaultTimeZone: TimeZone? = nil
+  )
     throws(SettingsError)
   {
     try self.init(
       text, file: file, weeks: course.map(\.week),
       stages: Dictionary(uniqueKeysWithValues: course.map { ($0.week, $0.stages.map(\.id)) }),
-      exercises: course.filter(\.isExercise).map(\.week), skipsUnknownWork: skipsUnknownWork)
+      exercises: course.filter(\.isExercise).map(\.week), skipsUnknownWork: skipsUnknownWork,
+      defaultTimeZone: defaultTimeZone)
     let weeks = graded(course)
     try requireLanguage(inEachOf: weeks, SettingsReader(file: file, source: text))
     guard allRules.contains(where: { $0.weight != nil }) else { return }

@@ -19,7 +19,7 @@ extension SettingsReader {
     return Weight(hundredths: hundredths, isPercentage: match.2 != nil)
   }
 
-  func stages(_ entry: Entry, among known: [String], timeZone: TimeZone, skipped: inout [String])
+  func stages(_ entry: Entry, among known: [String], skipped: inout [String])
     throws(SettingsError) -> [String: StageRules]
   {
     var stages: [String: StageRules] = [:]
@@ -39,7 +39,7 @@ extension SettingsReader {
       for entry in try entries(of: node, line: line, among: CourseSettings.Key.ofStage) {
         switch entry.key {
         case .points: rules.points = try number(entry, in: 0...10_000)
-        case .due: rules.due = try date(entry, timeZone: timeZone)
+        case .due: rules.due = try date(entry)
         default: rules.isRequired = try yesOrNo(entry)
         }
       }

@@ -13,6 +13,8 @@ package struct SettingsReader {
   let file: String
   /// Whether an unknown week or stage is skipped, and not an error.
   var skipsUnknownWork: Bool = false
+  /// The zone of the due dates; nil if the file names none.
+  var courseTimeZone: TimeZone?
   let source: String
 
   package init(file: String, source: String) {
@@ -135,10 +137,10 @@ package struct SettingsReader {
 
   // MARK: Values
 
-  func read(_ entry: Entry, into rules: inout WeekRules, timeZone: TimeZone) throws(SettingsError) {
+  func read(_ entry: Entry, into rules: inout WeekRules) throws(SettingsError) {
     switch entry.key {
     case .title: rules.title = try text(entry)
-    case .due: rules.due = try date(entry, timeZone: timeZone)
+    case .due: rules.due = try date(entry)
     case .grace: rules.graceSeconds = try isNone(entry) ? 0 : duration(entry)
     case .percent_a_day: rules.percentADay = try percentage(entry)
     case .max_penalty: rules.maxPenaltyPercent = try isNone(entry) ? 100 : percentage(entry)
@@ -233,9 +235,14 @@ package struct SettingsReader {
     return seconds
   }
 
-  func date(_ entry: Entry, timeZone: TimeZone) throws(SettingsError) -> Date {
+  func date(_ entry: Entry) throws(SettingsError) -> Date {
     let text = try text(entry)
-    do { return try TypedDate.parse(text, in: timeZone) } catch {
+    guard let courseTimeZone else {
+      throw error(
+        entry.line,
+        "a due date needs the course's time zone. Add a line at the top, such as: time_zone: Asia/Seoul")
+    }
+    do { return try TypedDate.parse(text, in: courseTimeZone) } catch {
       throw self.error(entry.line, "\(entry.key): \"\(text)\" \(error)")
     }
   }

@@ -42,7 +42,7 @@ public struct GradeItem: Sendable, Equatable {
   /// A week has a part per deadline, and an assignment one per week.
   public let parts: [Part]
   /// An assignment's due date and late policy, or a week's own settings.
-  public let rules: WeekRules
+  public internal(set) var rules: WeekRules
 
   /// The points without a bonus.
   public var maxPoints: Int { parts.reduce(0) { $0 + $1.maxPoints } }

@@ -14,10 +14,16 @@ public struct Schedule: Sendable {
   public let assignments: [GradeItem]
 
   /// Creates the schedule. Stages that no assignment names get one per week and deadline.
-  public init(_ settings: CourseSettings, weeks all: [CourseWeek]) {
+  ///
+  /// - Parameter ownDues: For one student's view, the due dates that differ from the class's, by assignment.
+  public init(_ settings: CourseSettings, weeks all: [CourseWeek], ownDues: [String: Date] = [:]) {
     let course = settings.graded(all)
     let named = settings.assignments.compactMap { Self.assignment($0, in: course, settings) }
-    let assignments = (named + course.flatMap { Self.implicitAssignments(of: $0, settings) }).enumerated()
+    var items = named + course.flatMap { Self.implicitAssignments(of: $0, settings) }
+    for index in items.indices {
+      if let due = ownDues[items[index].name] { items[index].rules.due = due }
+    }
+    let assignments = items.enumerated()
       .sorted {
         ($0.element.rules.due ?? .distantFuture, $0.offset) < (
           $1.element.rules.due ?? .distantFuture, $1.offset

@@ -11,6 +11,18 @@ public enum TimeWords {
     return days.addingTimeInterval(TimeInterval(seconds % 86_400))
   }
 
+  /// The moments that a recorded time can mean: itself and, if the course's zone has changed, its time of day in the new zone.
+  ///
+  /// - Parameter former: The course's zone when the time was given without one; nil if it named its own.
+  package static func readings(of date: Date, givenIn former: TimeZone?, now current: TimeZone) -> [Date] {
+    guard let former, former != current else { return [date] }
+    let parts = calendar(former).dateComponents([.year, .month, .day, .hour, .minute, .second], from: date)
+    guard let other = calendar(current).date(from: parts), abs(other.timeIntervalSince(date)) >= 1 else {
+      return [date]
+    }
+    return [date, other]
+  }
+
   /// How many calendar days after `start` have begun by `end`.
   package static func daysBegun(from start: Date, to end: Date, in timeZone: TimeZone) -> Int {
     var days = max(0, Int(end.timeIntervalSince(start)) / 86_400 - 1)

@@ -52,6 +52,13 @@ public enum TypedDate {
     return date
   }
 
+  /// Whether a date names its own zone, so that it means the same moment in every course.
+  package static func namesZone(_ text: String) -> Bool {
+    let zones = [0, 3_600].compactMap(TimeZone.init(secondsFromGMT:))
+    let readings = zones.compactMap { try? parse(text, in: $0) }
+    return Set(readings).count == 1
+  }
+
   private static func findClock(in text: String) throws(TypingProblem) -> (Clock, Range<String.Index>)? {
     let withColon =
       /(오전|오후)?\s*([0-9]{1,2}):([0-9]{2})(?::([0-9]{2})(?:[.,][0-9]+)?)?(?:\s*([ap])\.?m\.?|\s*(오전|오후))?/

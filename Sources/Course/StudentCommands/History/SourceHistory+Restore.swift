@@ -27,7 +27,6 @@ extension SourceHistory {
       for path in changed.keys.sorted() { try requireReplaceable(path) }
       // Trimming could remove the version that an interrupted restore needs again.
       let undo = try store.storeSources(present, week: week, isTested: false, trimmingTo: nil)
-      try store.flush()
 
       defer { for path in changed.keys { try? FileManager.default.removeItem(at: draft(of: path)) } }
       for (path, content) in changed { try writeDraft(content, of: path) }

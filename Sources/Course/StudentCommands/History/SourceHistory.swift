@@ -1,4 +1,5 @@
 import CourseFolder
+import Curriculum
 import Foundation
 import Languages
 import Platform
@@ -39,6 +40,17 @@ package struct SourceHistory {
       )
     }
     return try paths.reduce(into: [:]) { $0[$1] = try Data(contentsOf: folder.appendingPathComponent($1)) }
+  }
+
+  /// Stores a version with a submission's files in place of the student's modules. Tests and other code stay as they are.
+  package func store(submitted files: [String: Data], of suite: Suite) throws -> SourceVersion {
+    let others = try presentFiles().filter { !suite.language.layout.isStudentSource($0.key, of: suite) }
+    let number = try store.storeSources(
+      others.merging(files) { $1 }, week: week, isTested: false, trimmingTo: nil)
+    guard let version = try store.sourceVersion(number) else {
+      throw LabError("version \(number) was not stored")
+    }
+    return version
   }
 
   /// In any programming language, because a version can be older than a change of the language.

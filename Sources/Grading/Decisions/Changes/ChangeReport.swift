@@ -2,7 +2,6 @@ import Foundation
 import GradePolicy
 import GradebookDatabase
 import Platform
-import Runner
 import Settings
 import SharedRecords
 import TerminalOutput
@@ -59,9 +58,8 @@ struct ChangeReport {
         piece.grade.dueDate ?? .distantPast < now,
         advised.insert(name).inserted
       else { return nil }
-      let isBroken = piece.grade.result?.outcome == Outcome.didNotBuild.rawValue
-      return (isBroken ? "The latest submission does not build. " : "")
-        + "To count the earlier one: lab gradebook choose \(row.student.id.asShellWord) \(name) \(better.id)\(option) --reason \"…\""
+      return
+        "To count the earlier one: lab gradebook choose \(row.student.id.asShellWord) \(name) \(better.id)\(option) --reason \"…\""
     }
   }
 }

@@ -39,25 +39,31 @@ extension OpenGradebook {
     guard text ?? "" != settings.text else { return try report(current, records, since: &last, to: show) }
 
     // What happened under the earlier settings comes first, so that each change gets its own cause.
-    let former = (try? CourseSettings(text ?? "", file: SettingsFile.name, course: course)).map {
+    let former = storedSettings(text ?? "").map {
       ClassGrades(records, settings: $0, weeks: course, now: now)
     }
     if let former { try report(former, records, since: &last, to: show) }
     let changes = GradeChanges(
       current, unlisted: unlistedWeeks(beside: current, records), since: last.grades,
-      formerNames: former?.columns.map(\.name) ?? [])
-    let edit = SettingsChange(from: former, to: current, overrides: records.overrides)
-    let report = ChangeReport(changes, cause: edit.cause, now: now, option: option)
+      formerItems: former?.columns ?? [])
+    let edit = SettingsChange(from: former, to: current)
+    let report = ChangeReport(
+      changes, cause: { _, _ in "\(SettingsFile.name) changed" }, now: now, option: option)
+    let held = current.rows.count { $0.pieces.contains { $0.grade.doubts.contains(.decision) } }
+    let advice =
+      held == 0
+      ? []
+      : ["Decisions about \(held.counted("student")) are no longer clear. See: lab gradebook held\(option)"]
     if !changes.students.isEmpty || !changes.newTotals.isEmpty
       || (text != nil && former?.settings != current.settings)
     {
       let count = changes.students.count + changes.newTotals.count
       let effect = count == 0 ? "but no grade has" : "and with it the grades of \(count.counted("student"))"
       show("\(SettingsFile.name) has changed, \(effect).")
-      for line in edit.lines + report.newTotals + report.lines + [""] { show(line) }
+      for line in edit.lines + report.newTotals + report.lines + advice + [""] { show(line) }
     }
     try ifWritable {
-      try gradebook.useSettings(settings.text)
+      try gradebook.useSettings(settings.text, renaming: edit.renamedAssignments)
       try gradebook.recordReport(of: changes.updates, logging: report.log, after: &last)
     }
   }
@@ -83,6 +89,8 @@ extension OpenGradebook {
 
   /// The grades in the optional weeks that have records, although the settings do not list them.
   private func unlistedWeeks(beside grades: ClassGrades, _ records: ClassRecords) -> [ClassGrades] {
+    // With topics, all other work is practice.
+    guard grades.settings.topics == nil else { return [] }
     let used = Set(
       records.submissions.map(\.week) + records.adjustments.map(\.scope.week)
         + records.overrides.map(\.scope.week)

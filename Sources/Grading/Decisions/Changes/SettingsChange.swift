@@ -9,12 +9,19 @@ import SharedRecords
 struct SettingsChange {
   private let former: ClassGrades?
   private let current: ClassGrades
-  private let decisions: [String: [Override]]
 
-  init(from former: ClassGrades?, to current: ClassGrades, overrides: [Override]) {
+  init(from former: ClassGrades?, to current: ClassGrades) {
     self.former = former
     self.current = current
-    decisions = Dictionary(grouping: overrides.filter(\.kind.decidesGrade), by: \.student)
+  }
+
+  /// The new name of each assignment that has only changed its name. Decisions follow it when its stages change later.
+  var renamedAssignments: [String: String] {
+    let before = former?.schedule.assignments ?? []
+    let after = current.schedule.assignments
+    let added = after.filter { item in !before.contains { $0.name == item.name } }
+    return before.filter { item in !item.stages.isEmpty && !after.contains { $0.name == item.name } }
+      .reduce(into: [:]) { names, item in names[item.name] = added.first { $0.stages == item.stages }?.name }
   }
 
   /// The maximums that changed.
@@ -32,20 +39,4 @@ struct SettingsChange {
     }
   }
 
-  /// Names the decisions that reach further than they did, because their stages are due with others now.
-  func cause(for student: String, _ entries: [GradeChanges.Entry]) -> String {
-    let parts = Set(entries.flatMap { $0.item?.parts.map(\.scope) ?? [] })
-    let widened = current.schedule.assignments.flatMap { item in
-      item.parts.filter { parts.contains($0.scope) }.compactMap { part -> String? in
-        guard let decision = decisions[student]?.last(where: { $0.scope.applies(to: part) }),
-          decision.kind != .cleared,
-          let stages = decision.scope.stages, !part.stages.allSatisfy(stages.contains)
-        else { return nil }
-        let (name, command) = decision.kind == .excused ? ("excuse", "excuse") : ("grade that was set", "set")
-        return
-          "the \(name) for \(decision.scope.name) now covers more stages of \(item.name) (lab gradebook \(command) --undo ends it)"
-      }
-    }
-    return (["\(SettingsFile.name) changed"] + widened).joined(separator: "; ")
-  }
 }

@@ -15,14 +15,16 @@ struct GroupDecisions {
       grouping: try open.gradebook.overrides().filter(\.kind.decidesGrade), by: \.student)
     for item in open.schedule.assignments {
       for (student, own) in extensions {
-        for (_, granted) in open.schedule.standingExtensions(of: item, among: own) {
+        for (_, granted) in open.schedule.standingExtensions(of: item, among: own).clear {
           let name = granted.scope == .course ? "an accommodation" : "an extension for \(granted.scope.name)"
           decisions[student, default: []].insert("\(name) (\(granted.reason))")
         }
       }
       for (student, own) in overrides {
-        guard let last = own.last(where: { item.overlaps($0.scope) }), last.kind == .excused, !last.isImported
-        else { continue }
+        let standing = item.parts.compactMap {
+          open.schedule.gradeDecision(in: $0, of: item, among: own)?.override
+        }
+        guard let last = standing.last, last.kind == .excused, !last.isImported else { continue }
         decisions[student, default: []].insert("an excuse from \(last.scope.name) (\(last.reason))")
       }
     }

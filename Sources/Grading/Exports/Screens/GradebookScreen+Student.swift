@@ -89,10 +89,20 @@ extension GradebookScreen {
   }
 
   private func show(_ attempt: FinishedAttempt, counts: Bool, stages: [String]) {
-    let points =
-      attempt.bonusPoints > 0
-      ? "\(attempt.points) and \(attempt.bonusPoints.counted("bonus point"))"
-      : attempt.points.counted("point")
+    let required = attempt.attempt.stages.filter { !$0.isBonus }
+    let maxPoints = required.reduce(0) { $0 + $1.maxPoints }
+    let rules = grades.settings.rules(of: attempt.attempt.week)
+    let worth = required.reduce(0) { $0 + rules.worth(of: $1).points }
+    let bonus = attempt.bonusPoints > 0 ? " and \(attempt.bonusPoints.counted("bonus point"))" : ""
+    let scaled = required.reduce(0) { sum, stage in
+      let earned = attempt.scores.filter { $0.stage == stage.id }.reduce(0) { $0 + $1.points }
+      return sum + rules.worth(of: stage).hundredths(for: earned, of: stage.maxPoints)
+    }
+    let own =
+      worth == maxPoints
+      ? attempt.points.counted("point")
+      : "\(attempt.points) of \(maxPoints), scaled to \(Decimals.text(hundredths: scaled)) of \(worth)"
+    let points = own + bonus
     let conditions = attempt.attempt.conditions
     let head =
       "graded \(moment(attempt.finishedMilliseconds)) by \(attempt.who): \(Self.words(attempt.end.outcome)), "
@@ -103,7 +113,7 @@ extension GradebookScreen {
     let how =
       "\(attempt.attempt.reason); \(seeds), lab \(attempt.attempt.labVersion), "
       + (conditions.isSandboxed ? attempt.attempt.sandbox : "WITHOUT A SANDBOX")
-    Screen.say(verbatim: "    " + Screen.harmlessLine(head, columns: columns - 4))
+    Screen.say(verbatim: ("    " + Screen.harmless(head)).folded(toColumns: columns))
     Screen.say(
       verbatim: Screen.paint(verbatim: "      " + Screen.harmlessLine(how, columns: columns - 6), .grey))
     let notes = [attempt.end.message?.english].compactMap { $0 } + attempt.end.remarks.map { "! " + $0 }

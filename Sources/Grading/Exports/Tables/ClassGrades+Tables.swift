@@ -45,9 +45,7 @@ extension ClassGrades {
           ].map { .words($0) }
           + row.cells.map(Self.cell))
     }
-    var warnings = unknownWarnings(
-      "Canvas removes an existing grade where a cell is empty. --week or --assignment exports a single column."
-    )
+    var warnings: [String] = []
     let namesakes = Dictionary(grouping: rows.map(\.student), by: \.name).values.filter { $0.count > 1 }
       .joined()
       .filter { $0.otherIDs[.canvas] == nil && !$0.name.isEmpty }.map(\.label).sorted()
@@ -81,12 +79,9 @@ extension ClassGrades {
         [row.student.universityID, row.student.name, row.student.email].map { .words($0) }
           + row.cells.map { $0.hundredths.map { .points($0) } ?? .empty })
     }
-    let erasure =
-      "Moodle removes an existing grade where a cell is empty. Delete those rows before you import the file, or use --worksheet, which keeps them."
-    let hasEmptyCell = rows.contains { $0.cells.contains { $0.hundredths == nil } }
     return ExportedFile(
       text: table.text,
-      warnings: unknownWarnings() + excusedWarning + (hasEmptyCell ? [erasure] : []) + weightsWarning
+      warnings: weightsWarning
         + aboveMostWarning(
           "Moodle does not accept grades above the item's maximum, and may reject the whole import."))
   }
@@ -113,13 +108,11 @@ extension ClassGrades {
     table.add(header.map { .words($0) })
     for (index, item) in columns.enumerated() {
       for row in rows {
+        guard let points = row.completeHundredths(in: item) else { continue }
         let grade = row.cells[index]
         let late = -grade.sum { $0 == .late }
-        let scores: [CommaSeparatedTable.Cell] =
-          // The table has no column for changes by hand: they are part of the raw score.
-          grade.hundredths.map { [.points($0 + late), .points(late), .points($0)] } ?? [
-            .empty, .empty, .empty,
-          ]
+        // The table has no column for changes by hand: they are part of the raw score.
+        let scores: [CommaSeparatedTable.Cell] = [.points(points + late), .points(late), .points(points)]
         let received = grade.submission.map(ReceivedTime.init(of:)).flatMap { $0.isExact ? $0.date : nil }
         let name = PersonName(row.student.name)
         let words = [
@@ -130,7 +123,9 @@ extension ClassGrades {
         table.add(words.map { .words($0) } + scores + [.points(100 * item.maxPoints)])
       }
     }
-    return ExportedFile(text: table.text, warnings: unknownWarnings() + excusedWarning + weightsWarning)
+    return ExportedFile(
+      text: table.text,
+      warnings: unknownWarnings("These grades have no row.") + excusedWarning + weightsWarning)
   }
 
   /// As nbgrader writes times: in UTC, without saying so.

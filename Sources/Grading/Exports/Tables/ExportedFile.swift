@@ -13,67 +13,47 @@ public struct ExportedFile: Sendable, Equatable {
 extension ClassGrades {
   /// A warning for each reason why grades are not known, column by column.
   ///
-  /// - Parameter consequence: What the importing system does with an empty cell, if the user must know.
+  /// - Parameter consequence: What becomes of them in the export, if the user must know.
   package func unknownWarnings(_ consequence: String? = nil) -> [String] {
     var warnings: [String] = []
     var notBegun: [String] = []
     for (index, item) in columns.enumerated() {
-      warnings += ungradedPartsWarning(for: item) + provisionalWarning(forColumn: index)
-      let unknown = rows.filter { $0.cells[index].hundredths == nil && $0.cells[index].state != .excused }
-      guard let first = unknown.first?.cells[index] else { continue }
-      guard item.kind != .marked else {
-        warnings.append(
-          "\(item.name): \(unknown.count.counted("grade")) left empty, no mark was imported: \(unknown.map(\.student.id).abbreviated())"
-        )
-        continue
-      }
-      guard
-        first.isClassGraded || unknown.count < rows.count || unknown.contains(where: \.cells[index].isPending)
-      else {
+      let unknown = rows.filter { !$0.isComplete(in: item) }
+      guard let first = unknown.first else { continue }
+      let neverGraded = first.pieces(of: item).filter { !$0.grade.isClassGraded }
+      let isBlank =
+        unknown.count == rows.count && unknown.allSatisfy { $0.cells[index].state == .notSubmitted }
+      if item.kind != .marked, isBlank, neverGraded.count == item.parts.count {
         if unknown.contains(where: \.cells[index].isClosed) {
-          warnings.append(
-            "\(item.name) is past its due date but was never graded, so its grades are left empty.")
+          warnings.append("\(item.name) is past its due date, but was never graded.")
         } else {
           notBegun.append(item.name)
         }
         continue
       }
-      let reasons: [(Grade.State, String)] = [
-        (.held, "held (see lab gradebook held)"), (.waiting, "not graded yet"),
-        (.labError, "not graded because of an error in the grader or the checks"),
-        (.notSubmitted, "no submission counts yet"),
-      ]
-      for (state, reason) in reasons {
-        let students = unknown.filter { $0.cells[index].state == state }.map(\.student.id)
-        guard !students.isEmpty else { continue }
+      for (reason, students) in Dictionary(grouping: unknown, by: { Self.reason(for: $0, in: item) }).sorted(
+        by: { $0.key < $1.key })
+      {
         warnings.append(
-          "\(item.name): \(students.count.counted("grade")) left empty, \(reason): \(students.abbreviated())")
+          "\(item.name): \(students.count.counted("grade")) not known, \(reason): \(students.map(\.student.id).abbreviated())"
+        )
       }
     }
-    if !notBegun.isEmpty {
-      warnings.append("Not graded yet, and left empty: \(notBegun.joined(separator: ", ")).")
-    }
+    if !notBegun.isEmpty { warnings.append("Not graded yet: \(notBegun.joined(separator: ", ")).") }
     return warnings.isEmpty ? [] : warnings + [consequence].compactMap { $0 }
   }
 
-  /// A column is the sum of what is graded so far.
-  private func ungradedPartsWarning(for item: GradeItem) -> [String] {
-    let pieces = rows.first?.pieces(of: item) ?? []
-    let missing = pieces.filter { !$0.grade.isClassGraded }
-    guard !missing.isEmpty, missing.count < pieces.count else { return [] }
-    let names = missing.map { item.kind == .week ? $0.grade.name : $0.stageNames }
-    return ["\(item.name) has no points yet for what was never graded: \(names.joined(separator: ", "))"]
-  }
-
-  private func provisionalWarning(forColumn index: Int) -> [String] {
-    let students = rows.filter { row in
-      row.cells[index].hundredths != nil
-        && row.pieces(of: columns[index]).contains { $0.mayRise && !$0.isFixed }
-    }.map(\.student.id)
-    guard !students.isEmpty else { return [] }
-    return [
-      "\(columns[index].name): \(students.count.counted("grade")) may still rise, because another submission is not graded yet: \(students.abbreviated())"
-    ]
+  private static func reason(for row: Row, in item: GradeItem) -> String {
+    switch row.grade(in: item).state {
+    case .held: return "held (see lab gradebook held)"
+    case .waiting: return "not graded yet"
+    case .labError: return "not graded because of an error in the grader or the checks"
+    case .notSubmitted: return item.kind == .marked ? "no mark was imported" : "no submission counts yet"
+    case .graded, .excused:
+      let missing = row.pieces(of: item).filter { !$0.isKnown }
+      let names = missing.map { item.kind == .week ? $0.grade.name : $0.stageNames }
+      return "there are no points yet for \(names.joined(separator: ", "))"
+    }
   }
 
   /// For a format that cannot say that a student is excused.
@@ -84,7 +64,7 @@ extension ClassGrades {
     return excused.isEmpty
       ? []
       : [
-        "Excused, and left empty. Exclude these grades where you import them: \(excused.abbreviated(to: 20))"
+        "Excused, and not exported. Exclude these grades where you import the file: \(excused.abbreviated(to: 20))"
       ]
   }
 }

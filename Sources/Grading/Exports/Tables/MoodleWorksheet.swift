@@ -72,7 +72,7 @@ public struct MoodleWorksheet {
       target == own ? hundredths : Int((Double(hundredths) * Double(target) / Double(own) + 1e-6).rounded())
     }
     let grades = grades.only(item)
-    let byID = Dictionary(grades.rows.map { ($0.student.id, $0.cells.first) }) { $1 }
+    let byID = Dictionary(grades.rows.map { ($0.student.id, $0.completeHundredths(in: item)) }) { $1 }
     let described = rows.map { students[$0.line] ?? Student(id: "") }
     let found = StudentDirectory(grades.rows.map(\.student)).students(describedBy: described)
     var strangers: [String] = []
@@ -84,7 +84,7 @@ public struct MoodleWorksheet {
         + Array(repeating: .empty, count: max(0, columns.count - row.cells.count))
       if let student = found[index] {
         // Moodle passes over an empty grade, and leaves what stands there.
-        cells[gradeColumn] = byID[student.id]??.hundredths.map { .points(scaled($0)) } ?? .empty
+        cells[gradeColumn] = byID[student.id]?.map { .points(scaled($0)) } ?? .empty
       } else {
         strangers.append(described[index].email.isEmpty ? described[index].name : described[index].email)
       }

@@ -61,7 +61,8 @@ struct Deadline {
 
   /// Whether the time of a submission is only an upper bound.
   func isUncertain(_ submission: Submission) -> Bool {
-    submission.timeSource.isUncertain || (isForLaterDeadline(submission) && !takesLaterDueAsTime)
+    submission.timeSource.isUncertain || readings(of: submission).count > 1
+      || (isForLaterDeadline(submission) && !takesLaterDueAsTime)
   }
 
   /// Canvas's "on time" says nothing about an earlier deadline.
@@ -72,9 +73,14 @@ struct Deadline {
 
   /// When a submission came in, or the latest that it can have. In whole seconds, as due dates are.
   func time(of submission: Submission) -> Date {
-    let time = Date(milliseconds: submission.receivedMilliseconds / 1_000 * 1_000)
+    let time = readings(of: submission).reduce(.distantPast, max)
     guard submission.timeSource == .canvasOnTime else { return time }
     return dues(for: submission).last { $0 <= time } ?? time
+  }
+
+  private func readings(of submission: Submission) -> [Date] {
+    let recorded = Date(milliseconds: submission.receivedMilliseconds / 1_000 * 1_000)
+    return TimeWords.readings(of: recorded, givenIn: submission.timeZone, now: timeZone)
   }
 
   /// Whether a submission certainly came after the hard stop.

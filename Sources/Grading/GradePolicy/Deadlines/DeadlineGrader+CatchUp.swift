@@ -23,13 +23,15 @@ extension DeadlineGrader {
   /// `submission`. It may not be graded yet.
   func ownSubmission(for stage: String, before submission: Submission) -> Submission? {
     // The late penalty is that of the first time that the files were sent, so later work must not be added to them.
-    let limit = deadline.time(of: first(like: submission))
-    let earlier = submissions.filter { other in
+    let first = first(like: submission)
+    let earlier = submissions.inOrderOfArrival.filter { other in
       let isOwnCode = !providedStages(of: other).contains(stage)
       let isReadable = result(in: stage, of: other)?.outcome != AttemptEnd.refused
-      return isOwnCode && isReadable && deadline.time(of: other) <= limit
+      let isEarlier =
+        other.hasEarlierReceipt(than: first) ?? (deadline.time(of: other) <= deadline.time(of: first))
+      return isOwnCode && isReadable && isEarlier
     }
-    if rules.counts == .latest { return earlier.last }
+    if rules.counts == .latest { return earlier.last { !failsToBuild($0) } ?? earlier.last }
     func points(of other: Submission) -> Int {
       // One that is not graded yet ranks below all that are.
       guard let result = result(in: stage, of: other) else { return -1 }

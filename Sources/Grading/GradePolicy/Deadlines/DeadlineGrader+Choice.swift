@@ -50,7 +50,8 @@ extension DeadlineGrader {
   private func replaces(_ submission: Submission, earlier: ArraySlice<Submission>) -> Bool {
     // An old version may have been sent again by accident.
     let isSentAgain = earlier.contains { $0.digest == submission.digest }
-    if isSentAgain { return false }
+    let wouldReplaceWorkingCode = failsToBuild(submission) && !earlier.allSatisfy(failsToBuild)
+    if isSentAgain || wouldReplaceWorkingCode { return false }
 
     // Work for the week's next deadline must not make this one late.
     let mayBeForLaterDeadline = deadline.isCheckpoint && submission.scope.assignment == nil
@@ -67,16 +68,25 @@ extension DeadlineGrader {
     {
       chosen.weakerLater = latest.grade.submission
     }
+    chosen.candidates = candidates.compactMap(\.grade.submission)
     let couldBeHigher = !chosen.hasFullPoints || chosen.hasLatePenalty
     if couldBeHigher {
       chosen.versionDoubts = candidates.flatMap(\.versionDoubts)
       chosen.contractDoubts = candidates.flatMap(\.contractDoubts)
     }
     guard chosen.isGraded else { return }
-    chosen.mayRise = candidates.contains(where: \.grade.isPending)
     if let highest = best(of: all.filter(\.grade.doubts.isEmpty)), highest.points > chosen.points {
       chosen.better = highest.grade.submission
     }
+    let pending = candidates.filter(\.grade.isPending)
+    guard couldBeHigher, let first = pending.first else { return }
+    chosen.awaited = pending.compactMap(\.grade.submission)
+    chosen.grade.state = first.grade.state
+  }
+
+  /// Whether a submission is graded, and did not build.
+  func failsToBuild(_ submission: Submission) -> Bool {
+    results(of: submission)?.contains { $0.outcome == AttemptEnd.didNotBuild } ?? false
   }
 
   /// Without those that were refused, unless there are no others: an archive that is damaged takes nobody's points away.

@@ -37,7 +37,8 @@ extension DeadlineGrader {
       piece.grade.notes.append(doubt.note)
       if !accepted.contains(submission.digest) { piece.versionDoubts = [doubt] }
     }
-    if !records.starters.contains(submission.digest), let doubt = ContractDoubt(about: submission, in: piece)
+    if !records.starters.contains(submission.digest),
+      let doubt = ContractDoubt(about: submission, in: piece, records)
     {
       piece.grade.notes.append(doubt.note)
       if !accepted.contains(submission.digest) { piece.contractDoubts = [doubt] }

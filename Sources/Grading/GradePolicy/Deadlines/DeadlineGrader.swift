@@ -35,9 +35,10 @@ struct DeadlineGrader {
     func order(of submission: Submission) -> (Date, Int, Int64) {
       (deadline.time(of: submission), submission.receivedMilliseconds, submission.id)
     }
-    let own = submissions.sorted { order(of: $0) < order(of: $1) }
+    let own = submissions.sorted { order(of: $0) < order(of: $1) }.inOrderOfArrival
     if let choice, let chosen = own.first(where: { choice.kind == .choice(digest: $0.digest) }) {
       blank.grade.notes.append("\(choice.who) chose the submission that counts: \(choice.reason)")
+      blank.candidates = [chosen]
       return filled(blank, from: chosen)
     }
     let inTime = own.filter { !deadline.excludes(first(like: $0)) }
@@ -55,6 +56,8 @@ struct DeadlineGrader {
     }
     let work = withoutStarters(readable(inTime, notes: &blank.grade.notes))
     let candidates = withOwnWork(work, notes: &blank.grade.notes)
+    blank.hasOnlyProvidedCode =
+      !candidates.isEmpty && candidates.allSatisfy { providedStages(of: $0) == deadline.part.stages }
     return choose(among: candidates, former: former, blank)
   }
 

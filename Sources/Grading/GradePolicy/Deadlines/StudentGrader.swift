@@ -31,6 +31,8 @@ struct StudentGrader {
   private let now: Date
   /// For each assignment of the schedule.
   private let parts: [[ClassPart]]
+  /// The assignment of each of those parts.
+  private let items: [GradeItem]
 
   init(_ records: ClassRecords, schedule: Schedule, now: Date) {
     self.records = records
@@ -52,23 +54,53 @@ struct StudentGrader {
         }
       }
     }
+    items = zip(schedule.assignments, parts).flatMap { Array(repeating: $0, count: $1.count) }
   }
 
   /// The grades of all parts, in the order of the assignments.
   func grades(from own: OwnRecords) -> [PartGrade] {
-    var pieces = zip(parts.joined(), earnedGrades(from: own).joined()).map { part, piece in
+    let standing = schedule.assignments.map { schedule.standingExtensions(of: $0, among: own.extensions) }
+    var pieces = zip(parts.joined(), earnedGrades(from: own, standing: standing.map(\.clear)).joined()).map {
+      part, piece in
       finished(piece, part, own)
     }
-    ManualChanges(overrides: own.overrides, adjustments: own.adjustments).apply(to: &pieces)
+    addUnclearExtensions(standing.map(\.unclear), to: &pieces)
+    ManualChanges(schedule: schedule, items: items, overrides: own.overrides, adjustments: own.adjustments)
+      .apply(to: &pieces)
     return pieces
+  }
+
+  /// - Parameter extensions: For each assignment of the schedule.
+  private func addUnclearExtensions(_ extensions: [[Extension]], to pieces: inout [PartGrade]) {
+    guard extensions.contains(where: { !$0.isEmpty }) else { return }
+    let byPart = zip(parts, extensions).flatMap { parts, own in Array(repeating: own, count: parts.count) }
+    for (index, own) in byPart.enumerated() where items[index].kind != .marked {
+      pieces[index].unclearDecisions = own.map { granted in
+        let due = Date(milliseconds: granted.dueMilliseconds ?? 0)
+        return UnclearDecision(
+          content: granted.seconds.map { .moreTime(seconds: $0) } ?? .newDue(due),
+          work: schedule.work(granted.scope, granted.basis), reason: granted.reason)
+      }
+    }
+    // The extension might give back free days, which other late work would then spend.
+    guard pieces.contains(where: { !$0.unclearDecisions.isEmpty && $0.grade.freeDaysSpent > 0 }) else {
+      return
+    }
+    for index in pieces.indices where pieces[index].hasLatePenalty {
+      pieces[index].grade.doubts.insert(.decision)
+      pieces[index].grade.state = .held
+    }
   }
 
   /// Grades without extensions, then again with one more each time. An assignment keeps its free days, and its submission if
   /// that gives more, from one round to the next. So an extension cannot lower any grade.
-  private func earnedGrades(from own: OwnRecords) -> [[PartGrade]] {
-    let standing = schedule.assignments.map { schedule.standingExtensions(of: $0, among: own.extensions) }
+  private func earnedGrades(from own: OwnRecords, standing: [[(offset: Int, element: Extension)]])
+    -> [[PartGrade]]
+  {
     var grades: [[PartGrade]] = parts.map { _ in [] }
     var freeDays = schedule.settings.freeDays
+    // The free days that each assignment could have spent when it was last graded.
+    var offered: [Int] = parts.map { _ in 0 }
     // A round is named after the position of the extension that it adds.
     let withoutExtensions = -1
     let rounds = [withoutExtensions] + Set(standing.joined().map(\.offset)).sorted()
@@ -76,17 +108,18 @@ struct StudentGrader {
       for (index, assignment) in schedule.assignments.enumerated() {
         let former = grades[index]
         let isExtended = standing[index].contains { $0.offset == round }
-        let mayChange = round == withoutExtensions || isExtended || freeDays > 0
+        let available = freeDays + freeDaysSpent(on: former)
+        let mayChange = round == withoutExtensions || isExtended || available > offered[index]
         guard mayChange else { continue }
-        let extended = schedule.extendedDue(
+        offered[index] = available
+        let extended = schedule.latestDue(
           of: assignment, by: standing[index].filter { $0.offset <= round }.map(\.element))
-        freeDays += freeDaysSpent(on: former)
         grades[index] = parts[index].enumerated().map { offset, part in
           grade(
-            part, of: assignment, extended: extended, freeDays: freeDays,
+            part, of: assignment, extended: extended, freeDays: available,
             former: former.isEmpty ? nil : former[offset].grade.submission, own)
         }
-        freeDays -= freeDaysSpent(on: grades[index])
+        freeDays = available - freeDaysSpent(on: grades[index])
       }
     }
     return grades
@@ -104,7 +137,8 @@ struct StudentGrader {
     let stages = part.deadline.part
     let timeZone = schedule.settings.timeZone
     let overrides = own.overrides.filter { $0.scope.applies(to: stages) }
-    let isExcused = overrides.last(where: \.kind.decidesGrade)?.kind == .excused
+    let decision = schedule.gradeDecision(in: stages, of: assignment, among: own.overrides)
+    let isExcused = decision?.isClear == true && decision?.override.kind == .excused
     let submissions = isExcused ? [] : own.submissions.filter { $0.scope.applies(to: stages) }
     var deadline = part.deadline
     deadline.consider(submissions)

@@ -3,23 +3,19 @@ import GRDB
 import SharedRecords
 
 extension Gradebook {
-  /// By table, the columns with names of exercises, stages or scenarios. The log keeps the names of its time.
-  private static let nameColumns: [String: [String]] = {
-    let scoped = decisionTables + ["submittedFile", "fileDeclaration"]
-    let others = [
-      "fileAssignment": ["week", "stages"], "attempt": ["week", "onlyStages"], "seedKey": ["week"],
-      "rejudging": ["week"], "releasedStage": ["stage"], "releasedRun": ["scenario"],
-      "reportedGrade": ["item"],
-    ]
-    return others.merging(scoped.map { ($0, ["week", "assignment", "stages"]) }) { $1 }
-  }()
+  /// The tables whose rows have a `Scope`.
+  private static let scopedTables: [String] = decisionTables + ["submittedFile", "fileDeclaration"]
+  /// By table, the other columns with names of exercises, stages or scenarios. The log keeps the names of its time.
+  private static let nameColumns: [String: [String]] = [
+    "fileAssignment": ["week", "stages"], "attempt": ["week", "onlyStages"], "seedKey": ["week"],
+    "rejudging": ["week"], "releasedStage": ["stage"], "releasedRun": ["scenario"],
+    "decisionBasis": ["stages", "dueStages"],
+  ]
 
   /// Every renaming, the oldest first.
   package func renamings() throws -> [Renaming] {
-    try read { try Row.fetchAll($0, sql: "SELECT kind, old, new FROM renaming ORDER BY change") }.compactMap {
-      row in
-      Renaming.Kind(rawValue: row[0]).map { Renaming($0, from: row[1], to: row[2]) }
-    }
+    try read { try Row.fetchAll($0, sql: "SELECT kind, old, new FROM renaming ORDER BY change") }
+      .compactMap(Renaming.init)
   }
 
   /// Logs a renaming, and puts the new name into every record, in one transaction. A removal changes no record.
@@ -32,11 +28,9 @@ extension Gradebook {
       try database.execute(
         sql: "INSERT INTO renaming VALUES (?, ?, ?, ?)",
         arguments: [change, renaming.kind.rawValue, renaming.old, renaming.new])
-      let tables = Self.nameColumns.keys + ["score"]
-      for table in tables {
-        try database.execute(
-          sql: "DROP TRIGGER \"\(table) refuses UPDATE\"; DROP TRIGGER \"\(table) refuses DELETE\"")
-      }
+      let tables = Self.scopedTables + Self.nameColumns.keys + ["score", "reportedGrade"]
+      for table in tables { try GradebookSchema.unprotect(table, in: database) }
+      for table in Self.scopedTables { try apply(renaming, toScopesIn: table, in: database) }
       try applyToOutlines(renaming, in: database)
       try applyToScores(renaming, in: database)
       for (table, columns) in Self.nameColumns {
@@ -46,12 +40,28 @@ extension Gradebook {
     }
   }
 
+  private func apply(_ renaming: Renaming, toScopesIn table: String, in database: Database) throws {
+    let sql = "SELECT DISTINCT week, assignment, stages FROM \(table)"
+    for old in try Row.fetchAll(database, sql: sql).map(Scope.init) {
+      let new = renaming.applied(to: old)
+      guard new != old else { continue }
+      try database.execute(
+        sql: """
+          UPDATE OR IGNORE \(table) SET week = ?, assignment = ?, stages = ? WHERE week = ? AND assignment IS ? AND stages = ?
+          """, arguments: new.columns + old.columns)
+      for (before, after) in [(old.week, new.week), (old.name, new.name)] where before != after {
+        try database.execute(
+          sql: "UPDATE reportedGrade SET item = ? WHERE item = ?", arguments: [after, before])
+      }
+    }
+  }
+
   private func apply(_ renaming: Renaming, to column: String, of table: String, in database: Database) throws
   {
     for old in try String.fetchAll(
       database, sql: "SELECT DISTINCT \(column) FROM \(table) WHERE \(column) <> ''")
     {
-      let new = old.components(separatedBy: " ").map(renaming.applied).joined(separator: " ")
+      let new = old.components(separatedBy: " ").map(renaming.applied(to:)).joined(separator: " ")
       guard new != old else { continue }
       // A row that exists under both names keeps the old one, under which it no longer counts.
       try database.execute(
@@ -78,7 +88,7 @@ extension Gradebook {
 
   private func applyToScores(_ renaming: Renaming, in database: Database) throws {
     for row in try Row.fetchAll(database, sql: "SELECT id, stage, name FROM scenario ORDER BY id") {
-      let name = renaming.applied(to: row["name"])
+      let name = renaming.applied(to: row["name"] as String)
       guard name != row["name"] else { continue }
       let sharedAttempt = try Int64.fetchOne(
         database,
@@ -96,7 +106,9 @@ extension Gradebook {
             WHERE former.id = :id AND renamed.stage = :stage AND renamed.name = :name
           ) WHERE scenario = :id
           """,
-        arguments: ["id": row["id"] as Int64, "stage": renaming.applied(to: row["stage"]), "name": name])
+        arguments: [
+          "id": row["id"] as Int64, "stage": renaming.applied(to: row["stage"] as String), "name": name,
+        ])
     }
   }
 
@@ -104,5 +116,13 @@ extension Gradebook {
     .refused(
       "\(renaming.old) and \(renaming.new ?? "") were graded together, so one is not the other's new name. Nothing changed."
     )
+  }
+}
+
+extension Renaming {
+  /// Reads the columns `kind`, `old` and `new`; nil if they are empty.
+  init?(_ row: Row) {
+    guard let kind = (row["kind"] as String?).flatMap(Kind.init) else { return nil }
+    self.init(kind, from: row["old"], to: row["new"])
   }
 }

@@ -1,3 +1,5 @@
+import SharedRecords
+
 /// An exercise, a stage or a scenario got another name, or was removed from the course.
 package struct Renaming: Sendable, Equatable {
   /// What has the name.
@@ -19,17 +21,26 @@ package struct Renaming: Sendable, Equatable {
     self.new = new
   }
 
-  /// Follows it in the name of an exercise or a stage, in a scenario's id, or in an assignment's name such as `locks-LA`.
+  /// Follows it in the name of an exercise or a stage, or in a scenario's id.
   func applied(to name: String) -> String {
     guard let new else { return name }
     if name == old { return new }
-    switch kind {
-    case .stage where name.hasPrefix(old + "."): return new + name.dropFirst(old.count)
-    case .stage where name.hasSuffix("-" + old): return name.dropLast(old.count) + new
-    case .exercise where name.wholeMatch(of: /(.+)-[0-9]*[A-Z][A-Z0-9]*/)?.1 == old[...]:
-      return new + name.dropFirst(old.count)
-    default: return name
+    let isScenarioOfStage = kind == .stage && name.hasPrefix(old + ".")
+    return isScenarioOfStage ? new + name.dropFirst(old.count) : name
+  }
+
+  /// Follows it in what a record applies to. Of the assignments' names, only a generated one such as `locks-LA` changes.
+  func applied(to scope: Scope) -> Scope {
+    let isMarked = scope.assignment == scope.week
+    guard !isMarked else { return scope }
+    let week = kind == .exercise ? applied(to: scope.week) : scope.week
+    let stages = kind == .stage ? scope.stages?.map(applied(to:)) : scope.stages
+    guard let before = scope.stages?.first, let after = stages?.first,
+      scope.assignment == "\(scope.week)-\(before)"
+    else {
+      return Scope(week: week, assignment: scope.assignment, stages: stages)
     }
+    return Scope(week: week, assignment: "\(week)-\(after)", stages: stages)
   }
 }
 

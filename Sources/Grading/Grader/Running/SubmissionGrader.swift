@@ -49,7 +49,11 @@ public struct SubmissionGrader {
         outcome: outcome.rawValue, message: message, remarks: remarks,
         buildMilliseconds: Int(built / .milliseconds(1)),
         wallMilliseconds: Int((SuspendingClock.now - started) / .milliseconds(1)))
-      end.noteMismatch(of: differingFiles, scores: scores, stages: terms.stages.map(\.id))
+      if !differingFiles.isEmpty {
+        end.contractMismatch = ContractMismatch(files: differingFiles)
+        end.remarks.append(
+          "graded with the course's \(differingFiles.joined(separator: ", ")); the student's differs")
+      }
       return end
     }
     do {

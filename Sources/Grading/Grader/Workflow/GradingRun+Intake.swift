@@ -56,6 +56,7 @@ extension GradingRun {
     intake.updatesTeams = options.updatesTeams
     intake.correctsTimes = options.correctsTimes
     intake.received = try options.received.map { try open.date($0, option: "--received: ") }
+    intake.receivedNamesZone = options.received.map(TypedDate.namesZone) ?? false
     let rosters = try options.rosters.map(RosterFile.init)
     if let path = options.times ?? rosters.last(where: \.roster.hasTimes)?.path {
       let content = try Roster.contents(ofFile: path)
@@ -105,10 +106,17 @@ extension GradingRun {
     let outdated = item.parts.flatMap {
       records.outdatedSubmissions(for: $0, includingReleased: options.rejudge != nil)
     }
-    guard options.rejudge != nil, options.paths.isEmpty else { return outdated }
+    guard options.rejudge != nil, options.paths.isEmpty else {
+      return try outdated + (options.paths.isEmpty ? awaitedSubmissions() : [])
+    }
     return try records.submissions.filter {
       try item.overlaps($0.scope) && !open.gradebook.paths(of: $0.digest).isEmpty
     }
+  }
+
+  /// The submissions without a result that may count in place of a graded one.
+  func awaitedSubmissions() throws -> [Submission] {
+    try open.grades(of: item).rows.flatMap { $0.pieces(of: item).flatMap(\.awaited) }
   }
 
   private func warnOfReplacedTeams() throws {

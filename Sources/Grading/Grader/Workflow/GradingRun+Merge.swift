@@ -35,6 +35,7 @@ extension GradingRun {
     let copy = try Gradebook(copying: path)
     let shared = zip(open.renamings, try copy.renamings()).prefix { $0 == $1 }.count
     for renaming in open.renamings.dropFirst(shared) { try copy.record(renaming, reason: "") }
+    try open.completeOlderDecisions(in: copy)
     let summary = try open.gradebook.merge(copy, weeks: item.weeks)
     Screen.say(
       verbatim:

@@ -34,7 +34,7 @@ extension GradingRun {
         in: suite.stages.filter { ended.flatMap(\.stages).contains($0.id) }, of: suite)
     }
     try requireCurrentResults(in: ended, grades)
-    open.gradebook.checkpointOnInterrupt()
+    open.gradebook.finishWritesOnInterrupt()
     var count = 0
     for suite in suites.map(scenarios.added) {
       let stages = suite.stages.filter { stage in ended.contains { $0.stages.contains(stage.id) } }

@@ -20,7 +20,7 @@ package struct GradingRun {
   /// The files of one week, and the terms that they are graded under.
   struct Batch {
     var terms: GradingTerms
-    let intake: IntakeReport
+    var intake: IntakeReport
   }
 
   let open: OpenGradebook
@@ -49,31 +49,31 @@ package struct GradingRun {
     let terms = try terms()
     if !options.recordsPartialResults { try checkPrivateScenarios(of: terms) }
     Interrupt.catchAll(leavingWith: host.resumableExitCode)
-    open.gradebook.checkpointOnInterrupt()
+    open.gradebook.finishWritesOnInterrupt()
     var batches = try takeIn(terms)
     let released = try ReleasedResults(in: open.gradebook)
-    var (failure, count): ((any Error)?, Int) = (nil, 0)
+    var failure: (any Error)?
+    var count = 0
     for index in batches.indices {
       let week = batches[index].terms.suite.week
       batches[index].terms.rejudging = try options.rejudge.map {
         try open.gradebook.rejudge(week: week, reason: $0).id
       }
-      let digests = batches[index].intake.received.map(\.digest).filter(options.isInShard)
-      guard !digests.isEmpty, failure == nil || failure as? Failure == .errorsInLab else { continue }
-      count += digests.count
-      if batches.count > 1 {
+      if batches.count > 1, !batches[index].intake.received.isEmpty {
         Screen.note(
           "\n\(item.name), \(week): \(batches[index].terms.stages.map(\.id).joined(separator: ", "))")
       }
-      let plan = try released.plan(digests, under: batches[index].terms)
-      if let remark = plan.remark { Screen.note(Text(verbatim: remark)) }
-      if let folder = options.results {
-        for file in try released.files(of: plan, under: batches[index].terms) {
-          try file.write(into: URL(fileURLWithPath: folder))
+      // A result can make a grade wait for an earlier submission, as when the newest one does not build.
+      var tried: Set<String> = []
+      while failure == nil || failure as? Failure == .errorsInLab {
+        let digests = batches[index].intake.received.map(\.digest).filter {
+          options.isInShard($0) && !tried.contains($0)
         }
-      }
-      for group in plan.groups where failure == nil || failure as? Failure == .errorsInLab {
-        do { try grade(group.digests, batches[index].intake, group.terms) } catch { failure = error }
+        if digests.isEmpty { break }
+        count += digests.count
+        tried.formUnion(digests)
+        do { try grade(digests, of: batches[index], released) } catch { failure = error }
+        batches[index].intake.add(stored: try awaitedSubmissions().filter { $0.week == week })
       }
     }
     if count == 0, batches.contains(where: { !$0.intake.received.isEmpty }) {
@@ -81,7 +81,6 @@ package struct GradingRun {
     }
     // What could not be graded for an error in lab is in it, too.
     if options.printsJSON { try printDocument(of: batches, released) }
-    try warnOfUndeclaredCatchUp()
     // Before what is held, so that a long report does not push that off the screen.
     try open.reportChanges(on: options.printsJSON ? .error : .output)
     try sayHeld()
@@ -90,6 +89,24 @@ package struct GradingRun {
     try requireSubmissions(in: batches)
     guard !options.printsJSON, count > 0 else { return nil }
     return "lab gradebook" + (options.rejudge == nil ? "" : " rejudging \(item.scope.option)") + open.option
+  }
+
+  /// Grades some of a batch's files, except in the stages whose released results stay.
+  private func grade(_ digests: [String], of batch: Batch, _ released: ReleasedResults) throws {
+    let plan = try released.plan(digests, under: batch.terms)
+    if let remark = plan.remark { Screen.note(Text(verbatim: remark)) }
+    if let folder = options.results {
+      for file in try released.files(of: plan, under: batch.terms) {
+        try file.write(into: URL(fileURLWithPath: folder))
+      }
+    }
+    var hasErrors = false
+    for group in plan.groups {
+      do { try grade(group.digests, batch.intake, group.terms) } catch Failure.errorsInLab {
+        hasErrors = true
+      }
+    }
+    if hasErrors { throw Failure.errorsInLab }
   }
 
   /// Throws unless the reference solution passes the private scenarios. Its version in any language will do.
@@ -104,13 +121,6 @@ package struct GradingRun {
     for warning in open.outdatedWarnings(in: try open.grades(of: item)) {
       Screen.warn(Text(verbatim: warning))
     }
-  }
-
-  private func warnOfUndeclaredCatchUp() throws {
-    // A marker in any submission shows that the class has received catch-up code.
-    guard try !open.gradebook.classRecords().catchUpStages.isEmpty else { return }
-    try ProvidedCode(of: suites, in: open.gradebook)
-      .warnOfUndeclaredUses(in: open.grades(of: item), item: item, from: open.gradebook)
   }
 
   private func printDocument(of batches: [Batch], _ released: ReleasedResults) throws {
@@ -142,6 +152,7 @@ package struct GradingRun {
       "To grade anyway, use --unsandboxed. Every result is then marked as unsandboxed."
   ) throws {
     do { _ = try SandboxProbe.check() } catch let error as SandboxError {
+      if case .addressSpace = error { throw UsageError("\(error).\n\(SandboxRemedy.advice(for: error))") }
       throw UsageError(
         """
         \(error).

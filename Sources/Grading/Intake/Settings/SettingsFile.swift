@@ -20,7 +20,8 @@ public struct SettingsFile: Sendable {
     } else if let text = try gradebook.latestSettings(), !text.isEmpty {
       self.init(
         settings: try CourseSettings(
-          text, file: "the settings in \(gradebook.file)", course: weeks, skipsUnknownWork: skipsUnknownWork),
+          text, file: "the settings in \(gradebook.file)", course: weeks, skipsUnknownWork: skipsUnknownWork,
+          defaultTimeZone: .gmt),
         text: text,
         remark: "There is no \(path), so the settings that were last used apply.")
     } else {

@@ -28,23 +28,21 @@ package struct UploadIntake {
   ///   - uploads: The oldest first.
   ///   - splitsWeeks: Whether an upload for a week whose assignments have different teams counts for the team of each, and is not held.
   package func run(_ uploads: [UploadedFile], splitsWeeks: Bool = false) throws -> [String: IntakeReport] {
-    try gradebook.batchingWrites {
-      var reports: [String: IntakeReport] = [:]
-      let groups = Dictionary(grouping: uploads, by: \.item.name).values.sorted {
-        $0[0].number < $1[0].number
-      }
-      for group in groups {
-        for suite in options.course where group[0].item.weeks.contains(suite.week) {
-          reports[suite.week, default: IntakeReport()].append(
-            try take(group, for: group[0].item, in: suite, splitsWeeks))
-        }
-        for upload in group {
-          try gradebook.recordReceipt(
-            number: upload.number, receivedMilliseconds: upload.receivedMilliseconds)
-        }
-      }
-      return reports
+    var reports: [String: IntakeReport] = [:]
+    let groups = Dictionary(grouping: uploads, by: \.item.name).values.sorted {
+      $0[0].number < $1[0].number
     }
+    for group in groups {
+      for suite in options.course where group[0].item.weeks.contains(suite.week) {
+        reports[suite.week, default: IntakeReport()].append(
+          try take(group, for: group[0].item, in: suite, splitsWeeks))
+      }
+      for upload in group {
+        try gradebook.recordReceipt(
+          number: upload.number, receivedMilliseconds: upload.receivedMilliseconds)
+      }
+    }
+    return reports
   }
 
   /// Tells the instructor that receipts were missing from the gradebook.

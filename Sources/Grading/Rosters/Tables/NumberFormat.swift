@@ -19,6 +19,7 @@ enum NumberFormat {
   case plain
   case date(showsTime: Bool)
   case timeOfDay
+  case percentage
   /// An identifier such as 00000042 or 2027-0042. Nil stands for a digit.
   case digits([Character?])
 
@@ -45,6 +46,7 @@ enum NumberFormat {
   private init(builtIn id: Int) {
     self =
       switch id {
+      case 9, 10: .percentage
       case 14...17, 27...31, 34...36, 50...58: .date(showsTime: false)
       case 22: .date(showsTime: true)
       case 18...21, 32, 33, 45...47: .timeOfDay
@@ -63,12 +65,17 @@ enum NumberFormat {
       self = .date(showsTime: symbols.contains("h"))
     } else if symbols.contains("h") {
       self = .timeOfDay
+    } else if symbols.contains("%") {
+      self = .percentage
     } else if symbols.count(where: { $0 == "0" }) >= 2, symbols.allSatisfy("0-".contains) {
       self = .digits(pattern)
     } else {
       self = .plain
     }
   }
+
+  /// A number with the 15 significant digits that a spreadsheet keeps.
+  static func decimal(_ number: Double) -> String { String(format: "%.15g", number) }
 
   /// The number as text; nil if this format does not change it.
   func text(of number: Double, epoch: WorkbookEpoch) -> String? {
@@ -78,6 +85,7 @@ enum NumberFormat {
     case .timeOfDay where (0...100_000).contains(number):
       let text = epoch.text(ofDays: number < 1 ? 40_000 + number : number, showsTime: true)
       return number < 1 ? String(text.suffix(8)) : text
+    case .percentage: return Self.decimal(100 * number) + "%"
     case .digits(let pattern) where (0..<1e15).contains(number):
       guard let whole = Int(exactly: number), let first = pattern.firstIndex(of: nil) else { return nil }
       var digits = String(whole)

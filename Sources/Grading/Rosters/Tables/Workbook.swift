@@ -60,6 +60,7 @@ struct Workbook {
     var value = ""
     var nextColumn = 0
     var size = 0
+    var merged: [MergedRange] = []
     let epoch = epoch
     try XMLWalk.read(sheet) { (name, attributes, text) throws(Table.Problem) in
       switch name {
@@ -83,6 +84,9 @@ struct Workbook {
         size += text.utf8.count + column - cells.count
         guard size <= Table.maxBytes else { throw Table.tooLarge }
         cells += Array(repeating: "", count: column - cells.count) + [text]
+      case "mergeCell":
+        guard let range = attributes["ref"].flatMap(MergedRange.init) else { throw XMLWalk.damaged }
+        merged.append(range)
       case "row":
         let line = attributes["r"].flatMap { Int($0) } ?? rows.count + 1
         if !cells.joined().allSatisfy(\.isWhitespace) { rows.append(Table.Row(line: line, cells: cells)) }
@@ -91,14 +95,14 @@ struct Workbook {
       default: break
       }
     }
-    self.rows = rows
+    self.rows = try MergedRange.filling(rows, in: merged)
   }
 
   private static func text(of value: String, type: String?, strings: [String]) -> String {
     switch type {
     case "s": Int(value).flatMap { strings.indices.contains($0) ? strings[$0] : nil } ?? ""
     // A long id may be stored as 2.02612345678E+11, with all its digits.
-    case "n", nil: Double(value).flatMap { abs($0) < 1e15 ? Int(exactly: $0) : nil }.map(String.init) ?? value
+    case "n", nil: Double(value).flatMap { abs($0) < 1e15 ? NumberFormat.decimal($0) : nil } ?? value
     default: value
     }
   }
@@ -112,7 +116,7 @@ struct Workbook {
   }
 
   /// The zero-based column of a reference such as "AB12".
-  private static func column(of reference: String) -> Int? {
+  static func column(of reference: String) -> Int? {
     let letters = reference.utf8.prefix { (UInt8(ascii: "A")...UInt8(ascii: "Z")).contains($0) }.prefix(4)
     return letters.isEmpty ? nil : letters.reduce(0) { $0 * 26 + Int($1 - UInt8(ascii: "A")) + 1 } - 1
   }

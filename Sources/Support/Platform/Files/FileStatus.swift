@@ -41,9 +41,6 @@ package enum FileSystem {
     return String(cString: resolved)
   }
 
-  /// The `statfs` type of the file system that holds a path; 0 if it cannot be determined.
-  package static func type(atPath path: String) -> UInt32 { lab_file_system_type(path) }
-
   /// Whether the file system that holds a path is mounted with `noexec`.
   package static func forbidsPrograms(atPath path: String) -> Bool { lab_is_mounted_noexec(path) != 0 }
 

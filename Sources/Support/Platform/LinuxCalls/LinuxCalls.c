@@ -13,17 +13,11 @@
 #include <sys/socket.h>
 #include <sys/syscall.h>
 #include <sys/statvfs.h>
-#include <sys/vfs.h>
 #include <unistd.h>
 
 int lab_pipe(int ends[2]) { return pipe2(ends, O_CLOEXEC); }
 
 int lab_shared_memory(const char *name) { return memfd_create(name, MFD_CLOEXEC); }
-
-unsigned lab_file_system_type(const char *path) {
-  struct statfs status;
-  return statfs(path, &status) == 0 ? (unsigned)status.f_type : 0;
-}
 
 int lab_is_mounted_noexec(const char *path) {
   struct statvfs status;

@@ -79,6 +79,7 @@ public struct Sandbox: Sendable {
   /// calls will have.
   package func launcher(filter: Int32) throws(SandboxError) -> [String] {
     let bubblewrap = try Bubblewrap.current()
+    try requireAddressSpace()
     var words = ["/usr/bin/env", "-i"]
     if geteuid() == 0 {
       words += try Self.droppingPrivileges(user: Self.unprivilegedUser, group: Self.unprivilegedUser)
@@ -119,6 +120,15 @@ public struct Sandbox: Sendable {
     words += ["--remount-ro", "/"]
     for (name, value) in environment.sorted(by: { $0.key < $1.key }) { words += ["--setenv", name, value] }
     return words + ["--"]
+  }
+
+  /// A lower limit could change a grade, and only root can raise a hard limit.
+  private func requireAddressSpace() throws(SandboxError) {
+    var limit = rlimit()
+    guard getrlimit(Int32(RLIMIT_AS.rawValue), &limit) == 0, limit.rlim_max < limits.memoryBytes else {
+      return
+    }
+    throw .addressSpace(limitBytes: Int(limit.rlim_max))
   }
 
   /// The words before a command that make root run it as another user, with no way back.
@@ -164,6 +174,8 @@ public enum SandboxError: Error, Sendable, Equatable, TextConvertible {
   case refused(String)
   /// Something got out.
   case leaks([String])
+  /// The hard limit of `ulimit -v` is below what a sandbox gets.
+  case addressSpace(limitBytes: Int)
 
   /// The reason for a person.
   public var text: Text {
@@ -171,6 +183,8 @@ public enum SandboxError: Error, Sendable, Equatable, TextConvertible {
     case .missing(let tool):
       "there is no \(tool) on this machine. Install \(Text(verbatim: tool == "bwrap" ? "bubblewrap" : "util-linux"))"
     case .refused(let reason): "bubblewrap does not start: \(reason)"
+    case .addressSpace(let bytes):
+      "ulimit -v is \(bytes / 1_024) KiB, but the sandbox needs \(Sandbox.Limits.build.memoryBytes / 1_024) KiB of address space"
     case .leaks(let what): "the sandbox does not hold: \(what.joined(separator: "; "))"
     }
   }

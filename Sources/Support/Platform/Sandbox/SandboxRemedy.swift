@@ -53,6 +53,9 @@ package enum SandboxRemedy {
     case .missing(let tool):
       let name = tool == "bwrap" ? "bubblewrap" : "util-linux"
       return "Run: sudo apt-get install \(name)"
+    case .addressSpace:
+      return
+        "Start a shell without that hard limit, or ask your administrator to raise it. It is not the memory that is used."
     case .leaks: return "Do not grade on this machine until bubblewrap is the system's own again."
     case .refused(let reason):
       if reason.contains("LAB_BUBBLEWRAP") { return "Run: unset LAB_BUBBLEWRAP" }

@@ -28,7 +28,7 @@ extension WorkshopStore {
   ///
   /// A report from a folder without runs, or whose last run is over a minute older, replaces nothing.
   package func record(_ report: ProgressReport, of participant: Participant, at time: Date) throws {
-    try write(isDurable: false) { database in
+    try write { database in
       try database.execute(
         sql: """
           UPDATE participant SET report = :report, reportedMilliseconds = :time,

@@ -7,7 +7,7 @@ extension WorkshopStore {
   package func raiseHand(
     of participant: Participant, question: String, sharing work: SharedWork? = nil, at time: Date
   ) throws {
-    try write(isDurable: false) { database in
+    try write { database in
       try database.execute(
         sql: """
           UPDATE participant SET question = IIF(:question = '' AND askedMilliseconds IS NOT NULL, question, :question),
@@ -25,7 +25,7 @@ extension WorkshopStore {
 
   /// Lowers a student's hand, if it is raised.
   package func lowerHand(of student: String) throws {
-    try write(isDurable: false) {
+    try write {
       try $0.execute(
         sql: "UPDATE participant SET askedMilliseconds = NULL WHERE student = ?", arguments: [student])
     }
@@ -33,7 +33,7 @@ extension WorkshopStore {
 
   /// Gives a raised hand to an assistant. Returns false if it is down, or if it already has one.
   package func takeQuestion(of student: String, by assistant: String) throws -> Bool {
-    try write(isDurable: false) { database in
+    try write { database in
       try database.execute(
         sql:
           "UPDATE participant SET assistant = ? WHERE student = ? AND assistant IS NULL AND askedMilliseconds IS NOT NULL",
@@ -44,7 +44,7 @@ extension WorkshopStore {
 
   /// Lets another assistant take a question.
   package func releaseQuestion(of student: String) throws {
-    try write(isDurable: false) {
+    try write {
       try $0.execute(sql: "UPDATE participant SET assistant = NULL WHERE student = ?", arguments: [student])
     }
   }

@@ -9,7 +9,7 @@ extension WorkshopStore {
   /// - Parameter recordsAgain: Whether they also go through the intake again.
   package func requeue(_ uploads: [Upload], recordsAgain: Bool) throws {
     guard !uploads.isEmpty else { return }
-    try write(isDurable: false) { database in
+    try write { database in
       for upload in uploads {
         try database.execute(
           sql:
@@ -21,7 +21,7 @@ extension WorkshopStore {
 
   /// Replaces the list of uploads whose code is gone. Other queries leave them out, so their senders can send them again.
   package func setLost(_ uploads: [Upload]) throws {
-    try write(isDurable: false) { database in
+    try write { database in
       try database.execute(sql: "DELETE FROM lostUpload")
       for upload in uploads {
         try database.execute(sql: "INSERT INTO lostUpload VALUES (?)", arguments: [upload.receipt.number])

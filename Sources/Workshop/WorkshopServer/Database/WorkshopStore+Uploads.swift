@@ -96,7 +96,7 @@ extension WorkshopStore {
 
   /// Notes that the gradebook has an upload.
   package func markRecorded(_ upload: Upload, digests: [String: String], at time: Date) throws {
-    try write(isDurable: false) { database in
+    try write { database in
       try database.execute(
         sql:
           "UPDATE upload SET recordedMilliseconds = ?, digests = ? WHERE number = ?",
@@ -106,7 +106,7 @@ extension WorkshopStore {
 
   /// Notes that an upload is graded.
   package func markGraded(_ upload: Upload) throws {
-    try write(isDurable: false) {
+    try write {
       try $0.execute(
         sql: "UPDATE upload SET isGraded = 1 WHERE number = ?", arguments: [upload.receipt.number])
     }

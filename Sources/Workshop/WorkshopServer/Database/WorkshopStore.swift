@@ -7,21 +7,19 @@ import SQLiteSupport
 ///
 /// Several processes may use one file at once.
 package struct WorkshopStore: Sendable {
-  private let pool: any DatabaseWriter
+  private let queue: DatabaseQueue
   private let file: String
 
   /// Opens the records, and creates them if there are none.
   package init(file: String) throws(RecordsError) {
     self.file = file
-    var configuration = Configuration()
-    configuration.busyMode = .timeout(15)
     do {
-      pool = try FileLock.holding(file + ".lock") {
+      queue = try FileLock.holding(file + ".lock") {
         FileSystem.makePrivateFile(file)
-        let pool = try JournalMode(for: file).open(file, configuration: configuration)
-        if try pool.read(Self.migrations.hasBeenSuperseded) { throw RecordsError.newer(file: file) }
-        try Self.migrations.migrate(pool)
-        return pool
+        let queue = try DatabaseQueue.durable(at: file)
+        if try queue.read(Self.migrations.hasBeenSuperseded) { throw RecordsError.newer(file: file) }
+        try Self.migrations.migrate(queue)
+        return queue
       }
     } catch {
       throw (error as? DatabaseError).map { RecordsError($0, file: file) } ?? error as? RecordsError
@@ -88,35 +86,20 @@ package struct WorkshopStore: Sendable {
 
   /// Writes a consistent copy to a new file.
   package func backUp(toFile path: String) throws {
-    do { try pool.backUp(toFile: path) } catch let error as DatabaseError {
+    do { try queue.backUp(toFile: path) } catch let error as DatabaseError {
       throw RecordsError(error, file: file)
     }
   }
 
-  /// Makes the file complete without its write-ahead log.
-  package func checkpoint() { pool.writeWithoutTransaction { $0.emptyWriteAheadLog() } }
-
   /// Makes a change in one transaction.
-  ///
-  /// - Parameter isDurable: Whether it must survive a loss of power, and not only the end of this process.
-  func write<Value>(isDurable: Bool = true, _ body: (Database) throws -> Value) throws -> Value {
-    do {
-      return try pool.writeWithoutTransaction { database in
-        try database.execute(sql: "PRAGMA synchronous = \(isDurable ? "FULL" : "NORMAL")")
-        var results: [Value] = []
-        try database.inTransaction(.immediate) {
-          results = [try body(database)]
-          return .commit
-        }
-        return results[0]
-      }
-    } catch let error as DatabaseError {
+  func write<Value>(_ body: (Database) throws -> Value) throws -> Value {
+    do { return try queue.write(body) } catch let error as DatabaseError {
       throw RecordsError(error, file: file)
     }
   }
 
   func read<Value>(_ body: (Database) throws -> Value) throws -> Value {
-    do { return try pool.read(body) } catch let error as DatabaseError {
+    do { return try queue.read(body) } catch let error as DatabaseError {
       throw RecordsError(error, file: file)
     }
   }

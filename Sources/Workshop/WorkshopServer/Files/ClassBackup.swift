@@ -41,8 +41,8 @@ package struct ClassBackup {
       let path = staging.appendingPathComponent(name).path
       try FileSystem.makePrivateFolderWithParents(path.parentPath)
       try backUp(path)
-      // Unpacking this replaces the log of a killed process, which SQLite would otherwise apply to the restored file.
-      FileSystem.makePrivateFile(path + "-wal")
+      // Unpacking this replaces the journal of a killed process, which SQLite would otherwise apply to the restored file.
+      FileSystem.makePrivateFile(path + "-journal")
     }
     let name = (gradebook.file as NSString).lastPathComponent
     try copyDatabase(as: name, gradebook.backUp)

@@ -28,8 +28,9 @@ extension WorkshopFolder {
       receivedMilliseconds: upload.receipt.receivedMilliseconds, sender: sender.id, item: item)
   }
 
-  func hasArchive(of upload: Upload) throws -> Bool {
-    try store.archive(of: upload) != nil || intactFile(of: upload) != nil
+  /// What was sent; nil if neither the database nor a file has it.
+  func archive(of upload: Upload) throws -> Data? {
+    try store.archive(of: upload) ?? intactFile(of: upload).flatMap(FileManager.default.contents)
   }
 
   /// Adds the files that the database lacks to it, and returns the paths of those whose receipt is not known.

@@ -15,7 +15,15 @@ extension ReceiptDetails {
     self.init(submissionsLeft: limit.submissionsLeft(at: Date()))
     gradingMilliseconds = limit.delay(of: upload.receipt, at: Date())?.milliseconds
     guard let item = state.open.work(of: upload) else { return }
-    assignments = try Self.assignments(of: upload, in: item, state.open)
+    let schedule = state.open.schedule
+    let row = ClassGrades(
+      try gradebook.classRecords(of: upload.student), settings: schedule.settings, weeks: schedule.course
+    ).rows[0]
+    let graded = schedule.assignmentsWithPoints.filter { $0.kind != .marked }
+    assignments = try graded.filter { $0.overlaps(item.scope) }.map {
+      try Assignment($0, of: upload, in: row, state.open)
+    }
+    if assignments.isEmpty { openAssignments = graded.filter { !row.grade(in: $0).isClosed }.map(\.name) }
     guard upload.recorded != nil else { return }
 
     var owners: Set<String> = []
@@ -38,34 +46,6 @@ extension ReceiptDetails {
     held = try Self.heldUploads(among: own, in: state.open)
   }
 
-  private static func assignments(of upload: Upload, in item: GradeItem, _ open: OpenGradebook) throws
-    -> [Assignment]
-  {
-    var records = ClassRecords()
-    records.students = [Student(id: upload.student)]
-    records.extensions = try open.gradebook.extensions()
-    let schedule = open.schedule(with: item.scope.week)
-    let row = ClassGrades(records, settings: schedule.settings, weeks: schedule.course).rows[0]
-    let sameCode = try open.submissions(of: row.student, for: item).filter {
-      open.digests(of: upload)[$0.week] == $0.digest
-    }
-    return schedule.assignments(in: item).map { assignment in
-      // The same code keeps its earliest time.
-      let times = assignment.parts.compactMap { part in
-        sameCode.first { $0.scope.applies(to: part) }?.receivedMilliseconds
-      }
-      let sent = Date(milliseconds: (times.max() ?? upload.receipt.receivedMilliseconds) / 1_000 * 1_000)
-      let grade = row.grade(in: assignment)
-      if assignment.rules.hardStopSeconds != nil, let stop = grade.lastMoment, stop < sent {
-        return Assignment(
-          name: assignment.name, timing: .afterHardStop, missedMilliseconds: stop.milliseconds)
-      }
-      let missed = grade.dueDate.flatMap { $0 < sent ? $0.milliseconds : nil }
-      return Assignment(
-        name: assignment.name, timing: missed == nil ? .onTime : .late, missedMilliseconds: missed)
-    }
-  }
-
   private static func heldUploads(among uploads: [Upload], in open: OpenGradebook) throws -> [HeldUpload] {
     let gradebook = open.gradebook
     let holds = try gradebook.holds()
@@ -80,6 +60,43 @@ extension ReceiptDetails {
         held.otherAuthor = declaration.otherAuthor
       }
       return held
+    }
+  }
+}
+
+extension ReceiptDetails.Assignment {
+  /// Reads what an upload does in one assignment.
+  ///
+  /// - Parameter row: The sender's grades.
+  fileprivate init(_ assignment: GradeItem, of upload: Upload, in row: ClassGrades.Row, _ open: OpenGradebook)
+    throws
+  {
+    let digests = open.digests(of: upload)
+    let sameCode = try open.submissions(of: row.student, for: assignment).filter {
+      digests[$0.week] == $0.digest
+    }
+    // The same code keeps its earliest time.
+    let times = assignment.parts.compactMap { part in
+      sameCode.filter { $0.scope.applies(to: part) }.map(\.receivedMilliseconds).min()
+    }
+    let sent = Date(milliseconds: (times.max() ?? upload.receipt.receivedMilliseconds) / 1_000 * 1_000)
+    let grade = row.grade(in: assignment)
+    if assignment.rules.hardStopSeconds != nil, let stop = grade.lastMoment, stop < sent {
+      self.init(name: assignment.name, timing: .afterHardStop, missedMilliseconds: stop.milliseconds)
+    } else {
+      let missed = grade.dueDate.flatMap { $0 < sent ? $0.milliseconds : nil }
+      self.init(name: assignment.name, timing: missed == nil ? .onTime : .late, missedMilliseconds: missed)
+    }
+    guard upload.recorded != nil else { return }
+    let pieces = row.pieces(of: assignment).filter { digests[$0.part.week] != nil && !$0.isFixed }
+    let contested = pieces.filter { piece in
+      !piece.hasOnlyProvidedCode && piece.candidates.contains { $0.digest == digests[piece.part.week] }
+    }
+    let hasRival = contested.contains { Set($0.candidates.map(\.digest)).count > 1 }
+    if contested.isEmpty {
+      effect = .doesNotCount
+    } else {
+      effect = hasRival ? .countsIfBetter : .counts
     }
   }
 }

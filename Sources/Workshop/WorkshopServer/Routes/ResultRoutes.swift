@@ -18,6 +18,8 @@ final class ResultRoutes: Sendable {
     var course: ClassGrades?
     var submissions: [String: [Submission]] = [:]
     var pages: [String: FeedbackPages] = [:]
+    /// The marked assignments whose marks participants may see.
+    var shownMarks: [GradeItem] = []
   }
 
   private let classroom: Classroom
@@ -35,7 +37,11 @@ final class ResultRoutes: Sendable {
         state.open.work(named: $0.scope.name) ?? $0.scope.stages?.first.flatMap(state.open.work)
       }
       var names: Set<String> = []
-      let items = (recorded + uploads.compactMap(state.open.work)).filter { names.insert($0.name).inserted }
+      let row = snapshot.course?.row(of: participant.student)
+      let marked = snapshot.shownMarks.filter { (row?.grade(in: $0).state ?? .notSubmitted) != .notSubmitted }
+      let items = (recorded + uploads.compactMap(state.open.work) + marked).filter {
+        names.insert($0.name).inserted
+      }
       let work = try items.map { item in
         let latest = uploads.last { state.open.work(of: $0)?.name == item.name }
         let pages = try Self.pages(for: item, state, &snapshot)
@@ -46,8 +52,7 @@ final class ResultRoutes: Sendable {
         result.details = try latest.map { try ReceiptDetails(of: $0, in: classroom) }
         return result
       }
-      let moved =
-        snapshot.course?.row(of: participant.student)?.pieces.filter { $0.grade.dueDate != $0.classDue } ?? []
+      let moved = row?.pieces.filter { $0.grade.dueDate != $0.classDue } ?? []
       var results = ParticipantResults(
         work: work, extensions: moved.reduce(into: [:]) { $0[$1.grade.name] = $1.grade.dueDate },
         isHandRaised: isHandRaised)
@@ -59,8 +64,14 @@ final class ResultRoutes: Sendable {
   /// The feedback page and its diagrams, by file name.
   func pages(of participant: Participant, for work: String) throws -> [String: String] {
     let state = classroom.state
-    guard let item = state.open.work(named: work) else { throw Refusal.notFound }
-    let pages = try withSnapshot(state) { try Self.pages(for: item, state, &$0) }
+    let pages = try withSnapshot(state) { snapshot in
+      guard let item = snapshot.shownMarks.first(where: { $0.name == work }) ?? state.open.work(named: work)
+      else {
+        throw Refusal.notFound
+      }
+      return try Self.pages(for: item, state, &snapshot)
+    }
+    let item = pages.item
     guard let row = pages.grades.row(of: participant.student),
       let page = try pages.page(for: row, showing: pages.shownPieces(of: row), diagramsNamed: item.name)
     else { throw Refusal.notFound }
@@ -80,6 +91,10 @@ final class ResultRoutes: Sendable {
         let records = try state.open.records()
         new.course = ClassGrades(records, settings: state.settings, weeks: state.open.schedule.course)
         new.submissions = Dictionary(grouping: records.submissions, by: \.student)
+        let released = try state.open.gradebook.assignmentsWithReleasedMarks()
+        new.shownMarks = state.open.schedule.assignments.filter {
+          $0.kind == .marked && released.contains($0.name)
+        }
         snapshot = new
       }
       return try body(&snapshot)
@@ -115,7 +130,7 @@ final class ResultRoutes: Sendable {
       return result
     }
     guard isRecorded,
-      !shown.contains(where: { $0.grade.state == .waiting || $0.mayRise && latest?.isGraded == false }),
+      !shown.contains(where: { $0.grade.state == .waiting }),
       let feedback = try pages.page(for: row, showing: shown, diagramsNamed: nil)?.feedback
     else { return result }
     let grade = feedback.grade
@@ -137,7 +152,8 @@ extension FeedbackPages {
   /// The parts of the item whose results a participant may see now.
   fileprivate func shownPieces(of row: ClassGrades.Row) -> [PartGrade] {
     row.pieces(of: item).filter { piece in
-      grades.settings.showsResultsAtOnce(due: piece.classDue)
+      // Marked work gets here only after its release.
+      item.kind == .marked || grades.settings.showsResultsAtOnce(due: piece.classDue)
         || isReleased(piece)
     }
   }

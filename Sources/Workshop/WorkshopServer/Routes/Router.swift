@@ -40,7 +40,7 @@ struct Router: Sendable {
     let queue =
       switch route {
       case .submit: uploadQueue
-      case .receipt: receiptQueue
+      case .receipt, .submission: receiptQueue
       case .share, .sharedWork, .sharedDiagram: sharingQueue
       case .board, .room: boardQueue
       case .results, .feedback, .join: gradebookQueue
@@ -57,12 +57,29 @@ struct Router: Sendable {
       classroom.warnings.remove(.request(route.rawValue))
       return response
     } catch let refusal as Refusal {
+      logRefusal(of: request, at: time, reason: refusal.message.english)
       return WebResponse(refusal)
     } catch {
+      logRefusal(of: request, at: time, reason: Text(describing: error).english)
       // The cause may name the instructor's files, so participants do not get it.
       classroom.warnings.add(.request(route.rawValue), error, "Participants are told to try again.")
       return WebResponse(.cannotStore)
     }
+  }
+
+  /// Takes note of a request that the web server refused for its size.
+  func noteOversized(_ request: WebRequest) {
+    let arrival = Date()
+    uploadQueue.async { logRefusal(of: request, at: arrival, reason: "the archive is larger than 1 MiB") }
+  }
+
+  /// Logs a request if it is a participant's upload.
+  private func logRefusal(of request: WebRequest, at time: Date, reason: String) {
+    guard request.path == Route.submit.path, let token = request.token,
+      let participant = try? classroom.store.participant(withToken: token)
+    else { return }
+    classroom.logRefusal(
+      of: (try? request.parameter("work")) ?? "", from: participant.student, at: time, reason: reason)
   }
 
   private func perform(_ request: WebRequest, on route: Route, at time: Date) throws -> WebResponse {
@@ -77,7 +94,7 @@ struct Router: Sendable {
     case .progress:
       let participant = try participant(of: request)
       try store.record(request.decoded(ProgressReport.self), of: participant, at: time)
-      var updates = classroom.updates()
+      var updates = classroom.updates(for: participant.student)
       updates.replyMilliseconds = try store.replies(to: participant.student, limit: 1).last?.sentMilliseconds
       return .json(updates)
     case .raiseHand:
@@ -97,11 +114,12 @@ struct Router: Sendable {
       return .json(
         try classroom.receive(Data(request.body), from: participant, for: request.parameter("work"), at: time)
       )
-    case .receipt:
-      let uploads = try store.uploads(of: participant(of: request).student)
-      let number = Int64(try request.parameter("number"))
-      guard let upload = uploads.first(where: { $0.receipt.number == number }) else { throw Refusal.notFound }
-      return .json(try ReceiptDetails(of: upload, in: classroom))
+    case .receipt: return .json(try ReceiptDetails(of: ownUpload(in: request), in: classroom))
+    case .submission:
+      guard let archive = try classroom.folder.archive(of: ownUpload(in: request)) else {
+        throw Refusal.notFound
+      }
+      return WebResponse(.ok, "application/gzip", Array(archive))
     case .results:
       let participant = try participant(of: request)
       return .json(
@@ -145,6 +163,16 @@ struct Router: Sendable {
       try require(request, hasOneOf: [tokens.board, tokens.projector])
       return try boards.room(at: time)
     }
+  }
+
+  /// The upload that a request names, if it is the sender's.
+  private func ownUpload(in request: WebRequest) throws -> Upload {
+    let uploads = try classroom.store.uploads(of: participant(of: request).student)
+    let number = Int64(try request.parameter("number"))
+    guard let upload = uploads.first(where: { $0.receipt.number == number }) else {
+      throw Refusal.noSuchReceipt
+    }
+    return upload
   }
 
   /// The sender. A student who was removed from the class is not one.

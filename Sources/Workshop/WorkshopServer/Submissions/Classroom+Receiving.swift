@@ -6,6 +6,8 @@ import Localization
 import Settings
 import SharedRecords
 import Submissions
+import Synchronization
+import TerminalOutput
 import WorkshopAPI
 
 extension Classroom {
@@ -36,11 +38,30 @@ extension Classroom {
       throw Refusal.unreadable(error.text(about: "\(item.name)-submission.tar.gz"))
     }
     defer { arrivals.signal() }
+    noteArrival(at: time)
     return try store.store(
       archive, from: participant, work: item.name, stage: item.kind == .week ? nil : item.stages.first,
       at: time,
       floodLimit: state.settings.submissionsPerHour + HourlyLimit.floodMargin,
       isReplaced: state.open.hasOtherCode(after:))
+  }
+
+  /// Tells the instructor that a participant tried to hand in, because no receipt proves that.
+  func logRefusal(of work: String, from student: String, at time: Date, reason: String) {
+    let moment = TimeWords.text(time, in: state.settings.timeZone) + ":" + TimeWords.seconds(of: time)
+    let line = "\(moment)  no receipt, \(work.prefix(60)) from \(student): refused, \(reason)"
+    Screen.note(Text(verbatim: Screen.harmless(line).replacing("\n", with: " ")))
+  }
+
+  /// Warns if the clock has gone back. Uploads that arrive together may pass each other by a moment.
+  private func noteArrival(at time: Date) {
+    guard let previous = lastArrival.withLock({ exchange(&$0, with: time) }), previous > time + 5 else {
+      return
+    }
+    let step = TimeWords.duration(seconds: Int(previous.timeIntervalSince(time))).english
+    Screen.warn(
+      "This machine's clock went back by at least \(step). The receipts' numbers still give the order of the uploads. "
+        + "If a time is wrong, correct it with: lab gradebook time")
   }
 
   func heldUploads() throws -> [Upload] {

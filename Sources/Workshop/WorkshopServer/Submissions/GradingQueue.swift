@@ -23,7 +23,7 @@ final class GradingQueue: Sendable {
   let classroom: Classroom
   private let recordings = DispatchSemaphore(value: 0)
   private let host: GradingHost
-  private let jobs: Int
+  let jobs: Int
   private let isSandboxed: Bool
   /// By receipt.
   private let retries = RetrySchedule<Int64>()

@@ -34,7 +34,8 @@ extension OpenGradebook {
   func hasOtherCode(after upload: Upload) throws -> Bool {
     guard let item = work(of: upload) else { return false }
     let later = try submissions(of: Student(id: upload.student), for: item).filter { submission in
-      try submission.receivedMilliseconds > upload.receipt.receivedMilliseconds
+      try !submission.isNoLater(
+        thanMilliseconds: upload.receipt.receivedMilliseconds, receipt: upload.receipt.number)
         && !gradebook.declarations(week: submission.week, source: submission.source).contains(
           where: \.isStarter)
     }

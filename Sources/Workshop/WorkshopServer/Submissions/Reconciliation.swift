@@ -36,7 +36,7 @@ package struct Reconciliation {
     }
     try folder.store.reserveNumbers(through: open.gradebook.receipts().lastNumber)
     try folder.restoreStudents(in: open.gradebook)
-    let lost = try missingUploads(includingLost: true).filter { try !folder.hasArchive(of: $0) }
+    let lost = try missingUploads(includingLost: true).filter { try folder.archive(of: $0) == nil }
     try folder.store.setLost(lost)
     guard !lost.isEmpty else { return }
     let receipts = lost.map { "\($0.receipt.number) (\($0.student))" }.abbreviated()

@@ -14,13 +14,16 @@ struct GradebookAdjustCommand: ParsableCommand {
   @OptionGroup var arguments: DecisionArguments
   @Argument(help: "The points to add or subtract, such as 2, -3 or -0.5.") var points: String?
   @Flag(help: "Accept more points than the work can give.") var force: Bool = false
+  @Flag(
+    help: "Replace the adjustments that are held because course.yaml changed. With 0, only take them back.")
+  var replace: Bool = false
 
   func run() throws {
     try arguments.decide([points].compactMap { $0 }) { decision, text in
-      guard let hundredths = Decimals.hundredths(text), hundredths != 0 else {
+      guard let hundredths = Decimals.hundredths(text), hundredths != 0 || replace else {
         throw UsageError("\"\(text)\" is not a valid number of points. Use a number such as 2, -3 or -0.5")
       }
-      return try decision.adjust(by: hundredths, isForced: force)
+      return try decision.adjust(by: hundredths, isForced: force, replacesHeld: replace)
     }
   }
 }

@@ -11,6 +11,7 @@ struct GradebookCommand: ParsableCommand {
       lab gradebook --week week1           the same for a week
       lab gradebook 1C.votes               who failed a scenario, and why
       lab gradebook STUDENT                a student's attempts and points, explained
+      lab gradebook STUDENT --files FOLDER the code behind a student's grades
       lab gradebook --export canvas FILE   grades for Canvas; or moodle, gradescope,
                                            autolab, nbgrader, csv, json
       lab gradebook --report FILE          a class report as an HTML page
@@ -26,8 +27,8 @@ struct GradebookCommand: ParsableCommand {
 
       For all of these options, type: lab help gradebook show
 
-      Points are computed from the recorded results and from course.yaml, next to the gradebook. Nothing \
-      in the gradebook is ever overwritten, and every change is logged. A command that changes a grade prints the old and the new value.
+      Points are computed from the recorded results and from course.yaml, next to the gradebook. Every change is logged, and no record is \
+      overwritten, except that rename replaces the name of an exercise, a stage or a scenario. A command that changes a grade prints the old and the new value.
       """,
     groupedSubcommands: [
       CommandGroup(

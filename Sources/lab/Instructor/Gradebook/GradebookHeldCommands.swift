@@ -7,7 +7,7 @@ import TerminalOutput
 struct GradebookHeldCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "held",
-    abstract: "List the files that wait for your decision, each with the command that resolves it.")
+    abstract: "List what holds a grade, each with the command that settles it.")
 
   @OptionGroup var options: GradebookOptions
   @OptionGroup var selection: ItemOptions

@@ -38,6 +38,10 @@ struct GradebookPageOptions: ParsableArguments {
   @Option(help: "With --feedback or --interview: the language of the pages, en or ko.") var language: String?
   @Option(help: ArgumentHelp("Write a week's submissions for JPlag to compare.", valueName: "folder"))
   var jplag: String?
+  @Option(
+    help: ArgumentHelp(
+      "With a student: write the code of their submissions into a new folder.", valueName: "folder"))
+  var files: String?
 }
 
 /// The options of `lab gradebook` that write an autograder.

@@ -58,7 +58,7 @@ struct GradebookShowCommand: ParsableCommand {
     let language = try Lab.language(pages.language) ?? .english
     if let interview = pages.interview {
       guard let item, name == nil,
-        [exports.export, pages.feedback, pages.report, pages.jplag].allSatisfy({ $0 == nil })
+        [exports.export, pages.feedback, pages.report, pages.jplag, pages.files].allSatisfy({ $0 == nil })
       else {
         throw UsageError(
           "write the sheets with a command of their own: lab gradebook --interview FOLDER --assignment NAME")
@@ -77,6 +77,12 @@ struct GradebookShowCommand: ParsableCommand {
       throw UsageError(
         "--student and --worksheet need --export. To see a student: lab gradebook\(open.option) "
           + "STUDENT")
+    }
+    if let folder = pages.files {
+      guard let name else {
+        throw UsageError("--files needs a student: lab gradebook STUDENT --files FOLDER")
+      }
+      return try outputs.submittedFiles(of: open.student(name), into: folder)
     }
     if let report = pages.report { return try outputs.report(to: report) }
     if let feedback = pages.feedback { return try outputs.feedback(into: feedback, in: language) }

@@ -34,7 +34,14 @@ struct GradebookTests {
         reason: "")
     }
     try gradebook.remember([InputFile(path: "/a", kind: "a roster")])
-    try gradebook.useSettings("seeds: 1")
+    try gradebook.useSettings("seeds: 1", renaming: ["hw": "work"])
+    try gradebook.recordHandOut(of: ["1A"], week: "week1")
+    let basis = DecisionBasis(
+      assignments: ["hw"], stages: ["1A"], dueStages: [], maxPoints: 15, timeZone: nil)
+    try gradebook.adjust(["ana"], in: Scope(week: "week1"), basis: basis, hundredths: 1, reason: "")
+    var copy = Samples.submission("bo", "d2")
+    copy.copiedStages = ["1A"]
+    _ = try gradebook.receive(copy)
     try gradebook.record([
       Override(student: "ana", scope: Scope(week: "week1"), kind: .excused, reason: "ill")
     ])
@@ -63,7 +70,7 @@ struct GradebookTests {
         database,
         sql: "SELECT name FROM sqlite_master WHERE type = 'table' AND name NOT IN ('grdb_migrations')")
     }
-    #expect(tables.count == 37)
+    #expect(tables.count == 41)
     for table in tables {
       try queue.write { database in
         let count = try Int.fetchOne(database, sql: "SELECT COUNT(*) FROM \"\(table)\"") ?? 0

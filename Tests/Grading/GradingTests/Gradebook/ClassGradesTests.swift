@@ -150,7 +150,7 @@ struct ClassGradesTests {
     sample.rules { $0.counts = .best }
     #expect(sample.points() == "70")
     sample.submit("c", hours: 4, points: nil)
-    #expect(sample.points() == "70")
+    #expect(sample.grade().state == .waiting)
     sample.rules { $0.counts = .latest }
     #expect(sample.grade().state == .waiting)
   }

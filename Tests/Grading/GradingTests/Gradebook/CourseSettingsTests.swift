@@ -56,7 +56,7 @@ struct CourseSettingsTests {
     arguments: [
       ("course: A\npercent_per_day: 10", 2, "percent_a_day"),
       ("weeks:\n  week1:\n    du: 2026-10-05", 3, "Did you mean: due"),
-      ("weeks:\n  week1:\n    due: 2026-02-30", 3, "2026-10-05 23:59"),
+      ("weeks:\n  week1:\n    due: 2026-02-30\ntime_zone: UTC", 3, "2026-10-05 23:59"),
       ("weeks:\n  wek1:\n    due: 2026-02-20", 2, "Did you mean: week1"),
       ("weeks:\n  week1:\n    free_days: 3", 3, "max_free_days: 3"),
       ("weeks:\n  week1:\n    time_zone: UTC", 3, "this section does not allow the key"),

@@ -4,14 +4,15 @@ import Testing
 
 @Suite("What exports keep and leave empty")
 struct ExportFidelityTests {
-  @Test func `A week that was never graded is empty in every table, with a warning`() throws {
+  @Test func `A week that was never graded has no points in any table`() throws {
     let grades = try ClassFolder(roster: "id,name\ns1,Ana\n").grades()
-    for export in [grades.commaSeparated(), grades.canvas(), grades.moodle(), grades.nbgrader()] {
+    for export in [grades.commaSeparated(), grades.nbgrader()] {
       #expect(try !commaSeparatedRows(export.text).joined().contains("0.00"))
       #expect(
         export.warnings.first
-          == "week1 is past its due date but was never graded, so its grades are left empty.")
+          == "week1 is past its due date, but was never graded.")
     }
+    #expect(throws: (any Error).self) { try grades.withoutEmptyCells(hasExcuses: true) { $0.name } }
   }
 
   @Test func `Only the plain table has a byte order mark`() throws {

@@ -10,27 +10,30 @@ import Testing
 /// In week1, s1 has 20 - 0.5, s2 has 10 less 2 × 10 %, s3 waits to be graded, s4 handed in nothing and has 0.
 @Suite("Exports, read back as their targets read them")
 struct ExportTests {
-  @Test("Canvas finds students by their SIS ID, assignments by title or number, and the points of each")
+  @Test("Canvas finds students by their SIS ID, assignments by title, and the points of each")
   func canvas() throws {
-    let exported = try SampleClass.grades(SampleClass.gradebook()).canvas()
+    let exported = try SampleClass.grades(SampleClass.gradebook()).withoutEmptyCells(hasExcuses: true) {
+      $0.name
+    }.canvas()
 
     var course = CanvasCourse(
       students: ["s1": 11, "s2": 12, "s3": 13, "s4": 14], assignments: [4711: "Key-value store"])
     try course.importGradebook(exported.text)
     #expect(course.unknown.isEmpty)
-    #expect(course.pointsPossible == ["week1 Raft": 20, "Key-value store": 100])
-    #expect(course.grades["week1 Raft"] == [11: "19.50", 12: "8.00", 13: "", 14: "0.00"])
-    #expect(course.grades["Key-value store"]?.values.allSatisfy(\.isEmpty) == true)
-    #expect(exported.warnings.contains("week1: 1 grade left empty, not graded yet: s3"))
+    #expect(course.pointsPossible == ["week1 Raft": 20])
+    #expect(course.grades == ["week1 Raft": [11: "19.50", 12: "8.00", 14: "0.00"]])
     #expect(exported.text.hasPrefix("Student,ID,"))
   }
 
-  @Test("Moodle's gradebook gets a column a week, and an empty cell where there is no grade")
+  @Test("Moodle's gradebook gets a column a week, and no row where there is no grade")
   func moodle() throws {
-    let rows = try commaSeparatedRows(SampleClass.grades(SampleClass.gradebook()).moodle().text)
-    #expect(rows[0] == ["ID number", "Full name", "Email address", "week1 Raft", "Key-value store (4711)"])
-    #expect(rows.dropFirst().map { $0[3] } == ["19.50", "8.00", "", "0.00"])
-    #expect(rows[3][2] == "Kim@Example.org")
+    let grades = try SampleClass.grades(SampleClass.gradebook()).withoutEmptyCells(hasExcuses: false) {
+      $0.name
+    }
+    let rows = try commaSeparatedRows(grades.moodle().text)
+    #expect(rows[0] == ["ID number", "Full name", "Email address", "week1 Raft"])
+    #expect(rows.dropFirst().map { $0[3] } == ["19.50", "8.00", "0.00"])
+    #expect(rows[1][2] == "ana@example.org")
   }
 
   @Test("Moodle's worksheet comes back with the grades filled in, strangers and other columns as they were")
@@ -77,12 +80,12 @@ struct ExportTests {
       rows[0].joined(separator: ",")
         == "assignment,duedate,timestamp,student_id,last_name,first_name,email,raw_score,late_submission_penalty,score,max_score"
     )
-    #expect(rows.count == 1 + 4 * 2)
+    #expect(rows.count == 1 + 3)
     let late = try #require(rows.first { $0[3] == "s2" })
     #expect(late[2] == "1970-01-02 01:00:00")
     #expect(late[7...] == ["10.00", "2.00", "8.00", "20.00"])
-    #expect(rows.first { $0[3] == "s3" }?[7...9] == ["", "", ""])
-    for row in rows.dropFirst() where !row[9].isEmpty {
+    #expect(!rows.contains { $0[3] == "s3" })
+    for row in rows.dropFirst() {
       #expect(try max(0, #require(Double(row[7])) - #require(Double(row[8]))) == Double(row[9]))
     }
     #expect(rows[1][4...5] == ["Lee", "Ana"])

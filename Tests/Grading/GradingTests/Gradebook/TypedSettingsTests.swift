@@ -67,9 +67,8 @@ struct TypedSettingsTests {
     #expect(error?.description.contains(message) == true, "\(error?.description ?? "")")
   }
 
-  @Test func `A title that YAML cuts short and an assumed zone get a warning`() throws {
+  @Test func `A title that YAML cuts short gets a warning`() throws {
     #expect(try read("Raft lab", "Lab #1 Raft").warnings.joined().contains("title: \"Lab #1 Raft\""))
-    #expect(try read("time_zone: Asia/Seoul", "").warnings.joined().contains("UTC is assumed"))
     #expect(
       try CourseSettings(CourseSettings.example, file: "", weeks: (1...4).map { "week\($0)" }).warnings == [])
   }

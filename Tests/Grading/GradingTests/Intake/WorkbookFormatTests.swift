@@ -11,7 +11,7 @@ struct WorkbookFormatTests {
   /// A header and one row, whose cells are numbers with a format's code or a built-in format's id.
   private func workbook(
     _ header: [String], _ cells: [(value: String, format: String)], is1904: Bool = false,
-    moreSheets: String = ""
+    moreSheets: String = "", moreRows: String = ""
   ) throws -> Data {
     let formats = cells.enumerated().map { "<numFmt numFmtId='\(164 + $0)' formatCode='\($1.format)'/>" }
     let styles = cells.enumerated().map {
@@ -24,7 +24,8 @@ struct WorkbookFormatTests {
       "styles.xml":
         "<all>\(formats.joined())<cellStyleXfs><xf numFmtId='14'/></cellStyleXfs><cellXfs>\(styles.joined())</cellXfs></all>",
       "sheet.xml": "<all><row>\(header.map { "<c t='inlineStr'><t>\($0)</t></c>" }.joined())</row><row>"
-        + cells.enumerated().map { "<c s='\($0)'><v>\($1.value)</v></c>" }.joined() + "</row></all>",
+        + cells.enumerated().map { "<c s='\($0)'><v>\($1.value)</v></c>" }.joined()
+        + "</row>\(moreRows)</all>",
     ]
     var zip = ZipWriter()
     for (name, text) in parts { try zip.add("xl/" + name, Data(text.utf8)) }
@@ -61,6 +62,25 @@ struct WorkbookFormatTests {
   ])
   func `An id is read as it is shown`(value: String, format: String, id: String) throws {
     #expect(try Roster(workbook(["i_x0064_"], [(value, format)]), name: "r.xlsx").students.map(\.id) == [id])
+  }
+
+  @Test(arguments: [
+    ("0.85", "id9", "85%"), ("0.855", "0.0%", "85.5%"), ("85", "0\\%", "85"), ("1.75E1", "id11", "17.5"),
+  ])
+  func `A number means what the sheet shows`(value: String, format: String, text: String) throws {
+    let file = try workbook(["id", "name"], [("7", "id0"), (value, format)])
+    #expect(try Roster(file, name: "r.xlsx").students.map(\.name) == [text])
+  }
+
+  @Test func `Each row of a merged range has its value`() throws {
+    let rows = "<row><c><v>8</v></c></row><row><c><v>9</v></c></row><mergeCell ref='B2:B3'/>"
+    let file = try workbook(["id", "team"], [("7", "id0"), ("1", "id0")], moreRows: rows)
+    #expect(try Roster(file, name: "r.xlsx").students.map(\.team) == ["1", "1", ""])
+  }
+
+  @Test func `A name loses its colour codes`() throws {
+    let file = Data("id,name\n7,\u{1B}[31mAna\u{1B}[0m\u{7}Lee\n".utf8)
+    #expect(try Roster(file, name: "r.csv").students.map(\.name) == ["Ana Lee"])
   }
 
   @Test(arguments: ["&#105;&#x64;", "<![CDATA[i]]>d", "i<!-- remark -->d"])

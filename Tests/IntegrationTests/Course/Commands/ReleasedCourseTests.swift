@@ -11,7 +11,8 @@ struct ReleasedCourseTests {
       try LabProcess(
         ["-xzf", archive, "--no-same-owner"], in: folder, executable: URL(fileURLWithPath: "/bin/tar")
       ).wait().status == 0)
-    let status = try LabProcess.run("status", in: folder, environment: ["LAB_NETWORK_FILE_SYSTEM": "1"])
+    try ReleasedData.moveIntoLog(folder.appendingPathComponent(".lab/progress.sqlite").path)
+    let status = try LabProcess.run("status", in: folder)
     #expect(status.status == 0 && status.output.contains("1C"), "\(status.output)\(status.errors)")
     #expect(try Data(contentsOf: folder.appendingPathComponent(".lab/progress.sqlite"))[18] == 1)
     let replay = try LabProcess.run("replay", "1", in: folder)

@@ -21,6 +21,18 @@ struct MachineTests {
   }
 
   @Test(.needsSandbox)
+  func `A low limit on the address space is named, with the size that is needed`() throws {
+    let said = try LabProcess(
+      ["grade", ".", "--week", "week1"], in: Scratch.folder(),
+      launcher: ["/usr/bin/prlimit", "--as=8192000000"]
+    ).wait()
+    #expect(
+      said.status == 64 && said.errors.contains("ulimit -v is 8000000 KiB, but the sandbox needs"),
+      "\(said.errors)")
+    #expect(!said.errors.contains("--unsandboxed"))
+  }
+
+  @Test(.needsSandbox)
   func `The sandbox works behind a toolchain manager's proxy, and with an old bubblewrap`() throws {
     let toolchain = try Toolchain.current()
     let proxy = try Scratch.script(named: "swiftc", "exec \(toolchain.compiler.path) \"$@\"")

@@ -9,7 +9,8 @@ struct OtherProcessorTests {
 
   /// A Python class with `release.tar.gz`, whose program is a small library that is marked as the other processor's.
   private func term(changingRelease change: String = "true") throws -> Term {
-    let term = try Term(settings: "programming_languages: [python]\nweeks: {week1: {due: 2090-03-21 23:59}}")
+    let term = try Term(
+      settings: "time_zone: UTC\nprogramming_languages: [python]\nweeks: {week1: {due: 2090-03-21 23:59}}")
     let own = try InstalledLab.student().path
     let script = """
       set -e

@@ -12,7 +12,8 @@ struct SharedServerTests {
     let folder = try Scratch.folder()
     let codes = "\u{FEFF}Name;ID;Code\r\nAna;'=$(x);7K2MD-9XQ4R\r\n;;\r\n민준;김민준;AAAAA-BBBBB\r\n"
     try Data(codes.utf8).write(to: folder.appendingPathComponent("join-codes.csv"))
-    let settings = "programming_languages: [python]\nweeks:\n  week2:\n    due: 2027-03-21 23:59\n"
+    let settings =
+      "time_zone: UTC\nprogramming_languages: [python]\nweeks:\n  week2:\n    due: 2027-03-21 23:59\n"
     try Data(settings.utf8).write(to: folder.appendingPathComponent("course.yaml"))
     try #require(try LabProcess.shell("mkdir hub && touch hub/setup hub/class.json", in: folder).status == 0)
 

@@ -15,9 +15,18 @@ struct ContractChangeTests {
     #expect(try course.grades() == ["ana": "10/10", "ben": "8.33/10"])
 
     try course.edit("s/Issued/Given/g", in: "s*/python/src/ids/*.py")
-    #expect(try course.grade(["cho": .repeatsIDs], on: 2).contains("fails with your contract.py"))
+    #expect(try course.grade(["cho": .repeatsIDs], on: 2).contains("loses points with your contract.py"))
     try course.run("lab gradebook accept ben hw1 --reason agreed")
     #expect(try course.grades() == ["ana": "held", "ben": "0/10", "cho": "0/10"])
+  }
+
+  @Test func `A new field that a check requires holds the work that it lowers`() throws {
+    try course.grade(["ana": .correct])
+    try course.editContract("s/id: int/&\\n    node: str = \"\"/")
+    try course.edit("s/self.index)/self.index, \"n\")/", in: "solution/python/src/ids/server.py")
+    try course.edit("s/is not event:/is not event or not event.reply.node:/")
+    #expect(try course.run(EditedClass.grade).contains("loses points with your contract.py"))
+    #expect(try course.grades() == ["ana": "held"])
   }
 
   @Test func `A new program costs nothing, and a new name in the entry point holds the work`() throws {
@@ -30,7 +39,7 @@ struct ContractChangeTests {
     try course.run(EditedClass.grade)
     #expect(try course.grades() == ["ana": "10/10"])
     try course.edit("s/\\bServer\\b/Issuer/", in: "$(find s* -name '*.py')")
-    #expect(try course.run(EditedClass.grade).contains("fails with your programs.py"))
+    #expect(try course.run(EditedClass.grade).contains("loses points with your programs.py"))
     #expect(try course.grades() == ["ana": "held"])
   }
 
@@ -45,6 +54,10 @@ struct ContractChangeTests {
       try course.run("echo 'MAX = 99' >>work/\(student)/src/ids/\(module).py")
     }
     try course.run(EditedClass.grade + " work")
+    #expect(try course.grades() == ["ana": "held", "ben": "held"])
+    for student in ["ana", "ben"] {
+      try course.run("lab gradebook accept \(student) hw1 --reason 'their own edit'")
+    }
     #expect(try course.grades() == ["ana": "8.33/10", "ben": "8.33/10"])
     #expect(try course.run("lab gradebook ben").contains("graded with the course's limits.py"))
     try course.edit("s/5/6/", in: "starter/python/src/ids/limits.py")

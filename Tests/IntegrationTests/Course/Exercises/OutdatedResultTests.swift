@@ -16,7 +16,9 @@ struct OutdatedResultTests {
       #expect(try course.grades() == ["ana": "waiting*"])
       #expect(
         try course.run("lab gradebook").contains(/ana outdated.*To grade again: lab grade --assignment hw1/))
-      #expect(try course.run("lab gradebook --export canvas out.csv").contains("1 outdated result"))
+      #expect(
+        try course.run("lab gradebook --export canvas out.csv --assignment hw1", status: 64).contains(
+          "1 outdated result"))
       try course.run(EditedClass.grade)
       #expect(try course.grades() == ["ana": "\(maximum)/\(maximum)"])
     }

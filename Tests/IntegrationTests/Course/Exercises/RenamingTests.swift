@@ -38,10 +38,25 @@ struct RenamingTests {
 
   @Test func `A renamed exercise keeps its decisions, and grades files with the old name`() throws {
     try course.term.write(course.archive(.largeIDs), to: "in2/cho.tar.gz")
+    try course.run(
+      "cp gradebook.sqlite copy.sqlite && lab gradebook adjust ana hw1 -2 --reason copy --gradebook copy.sqlite"
+    )
     try course.renameExercise(to: "tickets")
     try follow("rename --exercise ids tickets", naming: "exercises/ids is missing")
     try course.run(EditedClass.grade + " in2 in4")
-    #expect(try course.grades() == decided.merging(["cho": "10/10"]) { $1 })
+    #expect(try !course.run("lab grade --merge copy.sqlite --week tickets").contains("merge again"))
+    #expect(try course.grades() == decided.merging(["ana": "7/10", "cho": "10/10"]) { $1 })
+  }
+
+  @Test func `Marks stay in an assignment whose name ends like a renamed stage`() throws {
+    try course.run(
+      "echo '  report-IA: {points: 20}' >>course.yaml && printf 'id,points\\nana,18\\n' >marks.csv")
+    try course.run("lab gradebook import marks.csv --assignment report-IA")
+    try course.renameStage(to: "IDS")
+    try course.run(
+      "sed -i s/report-IDS/report-IA/ course.yaml && lab gradebook rename --stage IA IDS --reason why")
+    #expect(try course.grades(in: "report-IA") == ["ana": "18/20"])
+    #expect(try course.run("lab gradebook ana").contains("12 of 12, scaled to 10 of 10"))
   }
 
   @Test func `A released result keeps its points under a new name`() throws {

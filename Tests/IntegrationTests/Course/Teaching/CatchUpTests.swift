@@ -108,7 +108,7 @@ struct CatchUpTests {
     #expect(output.contains("\n  week3-old/\(solved)\n"))
   }
 
-  @Test func `Grading names a student who copied the code without its marker`() throws {
+  @Test func `A copy without the marker earns no points, and the same code from the steps does`() throws {
     let term = try Term()
     let python = try #require(Self.suites.first { $0.week == "week1" && $0.language.id == "python" })
     for (path, content) in try CatchUpCode(python, through: "1A", in: LabProcess.repository).files {
@@ -122,9 +122,8 @@ struct CatchUpTests {
     }
     try FixedSeeds.installKeys(in: term.folder)
     let grade = "grade in --assignment 1A --seeds 1 --received 2020-09-14 --unsandboxed"
-    #expect(try term.lab(grade).matches(of: /(\w+) is graded in 1A/).map(\.1) == ["bo"])
-    #expect(try term.points()["ana"] == "0" && term.points()["cy"] == term.points()["bo"])
-    try term.lab("gradebook set bo --assignment 1A 0 --reason provided")
-    #expect(try !term.lab(grade).contains("is graded in"))
+    try term.lab(grade)
+    #expect(
+      try term.points(in: "week1-1A").filter { $0.key != "dee" } == ["ana": "0", "bo": "0", "cy": "13.5"])
   }
 }

@@ -38,6 +38,7 @@ package struct RandomTerm {
   private let isNamed: Bool
   /// Whether the assignments have weights.
   private let isWeighted: Bool
+  private let isChronological: Bool
 
   /// The assignments in the model's order.
   package var names: [String] { model.assignments.map(\.name) + ["report"] }
@@ -48,7 +49,9 @@ package struct RandomTerm {
       untouched: [Suites.week3.maxPoints, Suites.week4.maxPoints])
   }
 
-  package init(seed: UInt64) throws {
+  /// - Parameter isChronological: Whether files arrive in the order of their times, as uploads to a server do.
+  package init(seed: UInt64, isChronological: Bool = false) throws {
+    self.isChronological = isChronological
     random = RandomStream(seed: seed)
     isNamed = !seed.isMultiple(of: 3)
     isWeighted = seed % 3 == 2
@@ -136,7 +139,7 @@ package struct RandomTerm {
     let assignment = model.assignments[index]
     let isForWeek = pick([true, false, false]) || assignment.name == "week2"
     let weeks = isForWeek ? [pick(assignment.stages.keys.sorted())] : assignment.stages.keys.sorted()
-    let day = assignment.due + random.next(in: -3...5)
+    let day = isChronological ? min(2 + serial / 4, 25) : assignment.due + random.next(in: -3...5)
     let passing = ["1A", "1B", "1C", "2A"].filter { _ in random.chance(partsPerMillion: 700_000) }
     var upload = TermModel.Upload(
       serial: serial, day: day, sender: student, owners: [], assignment: isForWeek ? nil : index,

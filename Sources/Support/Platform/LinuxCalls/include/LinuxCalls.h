@@ -10,9 +10,6 @@ int lab_pipe(int ends[2]);
 /// Anonymous shared memory as a descriptor that other programs do not inherit, or -1 with errno.
 int lab_shared_memory(const char *name);
 
-/// The type of the file system that holds a path, as `statfs` reports it; 0 if it cannot be determined.
-unsigned lab_file_system_type(const char *path);
-
 /// Whether the file system that holds a path runs no programs and loads no libraries.
 int lab_is_mounted_noexec(const char *path);
 

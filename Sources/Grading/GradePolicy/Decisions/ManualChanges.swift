@@ -3,33 +3,60 @@ import GradebookDatabase
 import Localization
 import Platform
 import Settings
-import SharedRecords
 
 /// Applies one student's marks, adjustments, set grades and excuses to what their submissions earned.
 struct ManualChanges {
+  let schedule: Schedule
+  /// The assignment of each part.
+  let items: [GradeItem]
   let overrides: [Override]
   let adjustments: [Adjustment]
 
   /// - Parameter pieces: In the order of their due dates.
   func apply(to pieces: inout [PartGrade]) {
+    precondition(items.count == pieces.count)
     for index in pieces.indices where !overrides.isEmpty {
-      let own = overrides.filter { $0.scope.applies(to: pieces[index].part) }
-      if let mark = own.last(where: \.kind.decidesMark) { apply(mark, at: index, to: &pieces) }
-      if let decision = own.last(where: \.kind.decidesGrade) { apply(decision, at: index, to: &pieces) }
+      let part = pieces[index].part
+      if let mark = overrides.last(where: { $0.kind.decidesMark && $0.scope.applies(to: part) }) {
+        apply(mark, at: index, to: &pieces)
+      }
+      guard let (decision, isClear) = schedule.gradeDecision(in: part, of: items[index], among: overrides)
+      else { continue }
+      if isClear { apply(decision, at: index, to: &pieces) } else { hold(&pieces[index], for: decision) }
+    }
+    for index in pieces.indices where !pieces[index].isFixed {
+      pieces[index].unclearDecisions += schedule.unclearAdjustments(
+        in: pieces[index].part, of: items[index], among: adjustments)
+      guard !pieces[index].unclearDecisions.isEmpty else { continue }
+      pieces[index].grade.doubts.insert(.decision)
+      pieces[index].grade.state = .held
     }
     applyAdjustments(to: &pieces)
+  }
+
+  private func hold(_ piece: inout PartGrade, for override: Override) {
+    let content: UnclearDecision.Content =
+      if case .set(let hundredths) = override.kind { .grade(hundredths: hundredths) } else { .excuse }
+    piece.unclearDecisions.append(
+      UnclearDecision(
+        content: content, work: schedule.work(override.scope, override.basis), reason: override.reason))
   }
 
   private func applyAdjustments(to pieces: inout [PartGrade]) {
     // For each part with a deduction, the others that the deduction is about too.
     var reach: [Int: Set<Int>] = [:]
     for adjustment in adjustments {
-      let all = pieces.indices.filter { adjustment.scope.applies(to: pieces[$0].part) }
+      let work = schedule.work(of: adjustment)
+      let all = pieces.indices.filter {
+        schedule.meaning(of: .adjustment, about: work, for: pieces[$0].part, of: items[$0]) == .applies
+      }
       let open = all.filter { !pieces[$0].isFixed }
-      // It is about the work that was last due when it was made.
-      let time = Date(milliseconds: adjustment.milliseconds)
-      let lastDue = open.last { (pieces[$0].classDue ?? .distantFuture) <= time }
-      guard let index = lastDue ?? open.first else {
+      // It is about the work that was last due when it was made, or else about the work that was due first.
+      let preferred = (work.basis.dueStages.reversed() + work.basis.stages).lazy.compactMap {
+        [pieces] stage in
+        open.first { pieces[$0].part.stages.contains(stage) }
+      }
+      guard let index = preferred.first ?? open.first else {
         let points = Decimals.text(hundredths: adjustment.hundredths)
         if let last = all.last {
           pieces[last].grade.notes.append("an adjustment of \(points) does not apply: \(adjustment.reason)")
@@ -69,7 +96,8 @@ struct ManualChanges {
       ]
     case .set(let given):
       let hundredths = scaled(given)
-      let share = share(of: hundredths, at: index, among: pieces, in: override.scope)
+      let share = share(
+        of: hundredths, at: index, among: pieces, in: schedule.work(override.scope, override.basis))
       piece.grade.parts.append(
         Grade.Part(
           kind: .set,
@@ -93,14 +121,18 @@ struct ManualChanges {
       piece.grade.doubts = []
       piece.versionDoubts = []
       piece.contractDoubts = []
+      piece.unclearDecisions = []
+      piece.awaited = []
       piece.grade.outdated = []
     }
     pieces[index] = piece
   }
 
   /// A grade that was set for several parts is divided in proportion to their points, so that the shares add up exactly.
-  private func share(of hundredths: Int, at index: Int, among pieces: [PartGrade], in scope: Scope) -> Int {
-    let all = pieces.indices.filter { scope.applies(to: pieces[$0].part) }
+  private func share(of hundredths: Int, at index: Int, among pieces: [PartGrade], in work: DecidedWork)
+    -> Int
+  {
+    let all = pieces.indices.filter { pieces[$0].part.ids.contains(where: work.ids.contains) }
     let hasPoints = all.contains { pieces[$0].part.maxPoints > 0 }
     func weight(upTo end: Int) -> Int {
       all.filter { $0 < end }.reduce(0) { $0 + (hasPoints ? pieces[$1].part.maxPoints : 1) }
