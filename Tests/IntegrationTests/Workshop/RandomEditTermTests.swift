@@ -50,6 +50,22 @@ struct RandomEditTermTests {
     }
   }
 
+  /// Settles the set grades and adjustments that a new maximum holds, with the same points.
+  private func decideAgain(_ history: ArraySlice<Event>, in course: EditedClass) throws {
+    var sums: [String: Int] = [:]
+    for case .decision(let command) in history {
+      let words = command.components(separatedBy: " ")
+      if words[0] == "set" { try course.run("lab gradebook \(command) --reason again") }
+      guard words[0] == "adjust" else { continue }
+      for student in words[1] == "all" ? EditedClass.students : [words[1]] {
+        sums[student, default: 0] += try #require(Int(words[3]))
+      }
+    }
+    for (student, sum) in sums {
+      try course.run("lab gradebook adjust \(student) hw1 \(sum) --replace --reason again")
+    }
+  }
+
   /// The grades of a new gradebook, with a copy of today's exercise and the same work written for it.
   private func freshGrades(like course: EditedClass, after events: [Event]) throws -> [String: String] {
     let fresh = try EditedClass()
@@ -89,7 +105,7 @@ struct RandomEditTermTests {
         try #require(grades.keys.sorted() == fresh.keys.sorted())
         for (student, grade) in grades {
           // Code for an earlier contract that earns nothing is held.
-          let isMarked = allowsOutdated && ["waiting*", "held"].contains(grade)
+          let isMarked = allowsOutdated && ["waiting*", "held", "held*"].contains(grade)
           try #require(
             grade == fresh[student] || isMarked, "seed \(seed): \(exports), fresh: \(fresh), after \(history)"
           )
@@ -106,7 +122,10 @@ struct RandomEditTermTests {
       case .decision(let words):
         for course in [files, served] { try course.run("lab gradebook \(words) --reason why") }
       case .edit(let edit):
-        for course in [files, served] { try apply(edit, to: course) }
+        for course in [files, served] {
+          try apply(edit, to: course)
+          if [.points, .scenario].contains(edit) { try decideAgain(events[..<step], in: course) }
+        }
       }
       if random.chance(partsPerMillion: 250_000) {
         try compare(after: Array(events[...step]), allowsOutdated: true)
