@@ -129,7 +129,7 @@ public struct CourseCalendar: Sendable {
       # \(length) from \(day(0)), worth \(stages.reduce(0) { $0 + $1.maxPoints }) points. Save this file as course.yaml.
       # Assign week0 before the first class. For all keys, type: lab gradebook --settings
 
-      course: Distributed Systems
+      course: Distributed Systems \(day(0)) (\(name))  # unlike your other courses' names; keep it during the term
       topics: [\(topics.joined(separator: ", "))]  # what the course has, in its order
       time_zone: \(timeZone.identifier)  # of all dates in this file
       percent_a_day: \(period == .week ? 10 : 0)%  # of the earned points, lost per started late day

@@ -51,10 +51,14 @@ struct InstallUsageTests {
     machine.isInContainer = true
     #expect(SandboxRemedy.advice(for: refusal, on: machine).english.contains("docker run"))
     machine.settings["kernel.apparmor_restrict_unprivileged_userns"] = "1"
+    #expect(SandboxRemedy.advice(for: refusal, on: machine).english.contains("docker run"))
+    machine.isInContainer = false
     machine.closedFolders = ["/root"]
     #expect(
       SandboxRemedy.advice(for: refusal, on: machine).english.hasSuffix(
-        "apparmor_restrict_unprivileged_userns=0"))
+        "/etc/apparmor.d/bwrap-userns-restrict"))
+    machine.settings["user.max_user_namespaces"] = "0"
+    #expect(SandboxRemedy.advice(for: refusal, on: machine).english.contains("/etc/sysctl.d/"))
     let closed = SandboxError.refused("bwrap: Can't find source path /root/swift/usr: Permission denied")
     #expect(SandboxRemedy.advice(for: closed, on: machine).english.hasSuffix("chmod o+x /root"))
     #expect(

@@ -1,12 +1,13 @@
 import Foundation
 import GradePolicy
 import GradebookDatabase
+import Platform
 import Settings
 import TerminalOutput
 
 extension ClassGrades {
   /// Says for which of these stages students can still earn points, and until when.
-  package func openDeadlineWarnings(for stageIDs: [String]) -> [Text] {
+  private func openDeadlineWarnings(for stageIDs: [String]) -> [Text] {
     func time(_ date: Date) -> String { TimeWords.text(date, in: settings.timeZone) }
 
     return schedule.assignments.flatMap { assignment -> [Text] in
@@ -16,7 +17,7 @@ extension ClassGrades {
         return ["\(stages): there is no deadline, so students can still submit."]
       }
       if due > now {
-        return ["\(stages): the deadline is \(time(due)). Do not hand out this file before then."]
+        return ["\(stages): the deadline is \(time(due))."]
       }
       guard let stop = schedule.hardStop(of: assignment) else {
         return ["\(stages): there is no hard_stop, so late work still counts."]
@@ -30,5 +31,21 @@ extension ClassGrades {
       }
       return warnings
     }
+  }
+
+  /// Checks that the solution of some stages may be handed out, and returns the warnings to print.
+  ///
+  /// - Parameter isEarly: Whether the instructor wants it handed out before a deadline.
+  /// - Throws: A `UsageError` if one of the stages is not due yet.
+  package func checkHandOut(of stageIDs: [String], isEarly: Bool) throws(UsageError) -> [Text] {
+    let warnings = openDeadlineWarnings(for: stageIDs)
+    let isBeforeDeadline = schedule.assignments.contains {
+      $0.stages.contains(where: stageIDs.contains) && $0.rules.due ?? .distantPast > now
+    }
+    guard isBeforeDeadline else { return warnings }
+    guard isEarly else {
+      throw UsageError(warnings.joined(by: "\n") + "\nNothing was handed out. To do it anyway, add --early")
+    }
+    return []
   }
 }

@@ -22,12 +22,20 @@ package struct ServerAddress: Codable, Sendable, Equatable {
     url = parts.string ?? typed
   }
 
-  /// Reads an address. Without a scheme, it is HTTPS if the server speaks that.
+  /// Reads an address. Without a scheme it is HTTPS, except for a server on this machine that does not speak that.
   package static func preferringHTTPS(_ text: String) throws -> ServerAddress {
     let plain = try ServerAddress(text)
     let secure = try ServerAddress(text, defaultScheme: "https")
-    return try secure == plain || ServerConnection(address: secure, timeoutSeconds: 10).isAnswered()
-      ? secure : plain
+    if try secure == plain || ServerConnection(address: secure, timeoutSeconds: 10).isAnswered() {
+      return secure
+    }
+    guard plain.isLoopback else {
+      throw ServerProblem(
+        text:
+          "cannot reach \(secure.url). Check the address and your network. If your instructor gave you \(plain.url), type all of that",
+        isTemporary: true)
+    }
+    return plain
   }
 
   /// Whether the server is on this machine.

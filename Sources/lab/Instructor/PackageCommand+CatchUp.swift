@@ -26,7 +26,7 @@ extension PackageCommand {
     else {
       throw UsageError("\(path) exists and has other content. Delete it, or name another file with --output")
     }
-    for warning in try deadlineWarnings(for: code) { Screen.warn(warning) }
+    for warning in try checkDeadlines(for: code) { Screen.warn(warning) }
     // First, so that no copy exists that the grader does not know of.
     try Gradebook(file: gradebookPath).recordHandOut(of: code.stages, week: suite.week)
     try file.write(code.archive)
@@ -48,17 +48,22 @@ extension PackageCommand {
     return folder.isEmpty ? OpenGradebook.usualFile : folder + "/" + OpenGradebook.usualFile
   }
 
-  /// Says which of the solved stages students can still earn points for.
-  private func deadlineWarnings(for code: CatchUpCode) throws -> [Text] {
+  /// Throws unless the solved stages are due, or `--early` is given. Returns the warnings about late work.
+  private func checkDeadlines(for code: CatchUpCode) throws -> [Text] {
     let path = settings ?? SettingsFile.name
     guard settings != nil || FileManager.default.fileExists(atPath: path) else {
-      return ["There is no \(path) here, so lab cannot tell whether the deadlines have passed."]
+      guard early else {
+        throw UsageError(
+          "there is no \(path) here, so lab cannot tell whether the deadlines have passed. Run this in your class's folder, or add --early"
+        )
+      }
+      return []
     }
     let weeks = Lab.suites.map(CourseWeek.init)
     let settings = try SettingsFile(reading: path, weeks: weeks).settings
     let grades = ClassGrades(
       try Gradebook(copying: gradebookPath).classRecords(), settings: settings, weeks: weeks)
-    return grades.openDeadlineWarnings(for: code.stages)
+    return try grades.checkHandOut(of: code.stages, isEarly: early)
   }
 }
 

@@ -48,6 +48,7 @@ struct PackageCommand: ParsableCommand {
       "Write catch-up code instead: a week's solution up to this stage. See: lab read teaching",
       valueName: "stage"))
   var solutionThrough: String?
+  @Flag(help: "With --solution-through: even if these stages are not due yet.") var early: Bool = false
   @Flag(
     help: "Write lab-instructor.tar.gz instead, which also has the solutions. It is for teaching staff only.")
   var instructor: Bool = false
@@ -131,6 +132,7 @@ struct PackageCommand: ParsableCommand {
     guard language == nil || site != nil || shared.server != nil else {
       throw UsageError("--language needs --server or --site")
     }
+    guard !early || solutionThrough != nil else { throw UsageError("--early needs --solution-through") }
     let writesNoProgram = site != nil || solutionThrough != nil || printSettings
     if release.binaries != nil, writesNoProgram {
       throw UsageError("--binaries cannot be combined with \(modes[0])")

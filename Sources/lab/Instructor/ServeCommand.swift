@@ -129,20 +129,7 @@ struct ServeCommand: ParsableCommand {
 
   private func handOutCatchUp(through stage: String, _ open: OpenGradebook, _ folder: WorkshopFolder) throws {
     let first = try CatchUpCode(through: stage) { $0 }
-    let notDue = open.schedule.assignments.filter {
-      $0.stages.contains(where: first.stages.contains) && $0.rules.due ?? .distantPast > Date()
-    }
-    // In a workshop, the deadline is the end of the day, and the code is for those who fall behind before then.
-    let isWorkshopDay =
-      open.settings.settings.results == .atOnce
-      && notDue.allSatisfy {
-        $0.rules.percentADay == 0 && $0.rules.due ?? .distantPast < Date(timeIntervalSinceNow: 86_400)
-      }
-    let warnings = try open.grades().openDeadlineWarnings(for: first.stages)
-    guard notDue.isEmpty || isWorkshopDay || early else {
-      throw UsageError(warnings.joined(by: "\n") + "\nNothing was handed out. To do it anyway, add --early")
-    }
-    for warning in warnings where notDue.isEmpty { Screen.warn(warning) }
+    for warning in try open.grades().checkHandOut(of: first.stages, isEarly: early) { Screen.warn(warning) }
     try open.gradebook.recordHandOut(of: first.stages, week: first.suite.week)
     for language in open.settings.settings.languages(of: first.suite) {
       let code = try CatchUpCode(through: stage) { $0.written(in: language) }

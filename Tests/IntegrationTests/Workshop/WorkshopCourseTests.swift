@@ -8,17 +8,16 @@ import WorkshopAPI
 
 /// A server that runs through a graded course.
 struct WorkshopCourseTests {
-  @Test func `Catch-up code needs --early except on a workshop's day, and is offered at once`() throws {
+  @Test func `Catch-up code needs --early, also on a workshop's day, and is offered at once`() throws {
     let settings = "results: at_once\n" + RunningWorkshop.teamSettings
     let term = try Term(settings: settings)
     let workshop = try RunningWorkshop(term)
     let token = try workshop.token(of: "ana")
     #expect(try term.lab("serve --hand-out 1A", status: 64).contains("--early"))
     let today = settings.replacing("2090-01-01", with: Date(timeIntervalSinceNow: 7_200).formatted(.iso8601))
-    try term.write("percent_a_day: 10\n" + today, to: "course.yaml")
-    try term.lab("serve --hand-out 1A", status: 64)
     try term.write(today, to: "course.yaml")
-    try term.lab("serve --hand-out 1A")
+    try term.lab("serve --hand-out 1A", status: 64)
+    try term.lab("serve --hand-out 1A --early")
     let report = try JSONEncoder().encode(ProgressReport(stage: nil))
     #expect(
       try workshop.client.send(.progress, token: token, body: report).decoded(CourseUpdates.self).catchUp

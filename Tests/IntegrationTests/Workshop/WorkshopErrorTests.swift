@@ -22,6 +22,17 @@ struct WorkshopErrorTests {
     return course
   }
 
+  /// 0.0.0.0 reaches this machine's loopback interface, but `lab` takes it for another host.
+  @Test func `The code goes to another host over plain HTTP only if that was typed`() throws {
+    let address = "0.0.0.0:\(workshop.client.port)"
+    let results = try [address, "http://" + address].map {
+      try LabProcess.run(
+        "join", $0, workshop.code(of: "ana"), in: Scratch.folder(), environment: ["no_proxy": "*"])
+    }
+    #expect(
+      results.map(\.status) == [75, 0] && results[0].errors.contains("http://" + address), "\(results)")
+  }
+
   @Test func `Without joining, and after leaving, no command uses the network`() throws {
     let course = try joinedCourse()
     #expect(try workshop.lab("join", in: course.folder).contains("Ana Lee"))

@@ -14,6 +14,13 @@ struct CalendarTests {
     try Term(settings: Term().lab("gradebook --settings --calendar " + options))
   }
 
+  @Test func `Courses with another calendar or start have another name`() throws {
+    let names = try ["4 --start 2027-03-02", "8 --start 2027-03-02", "4 --start 2027-09-07"].map {
+      try term($0 + " --time-zone UTC").open().settings.settings.course
+    }
+    #expect(Set(names).count == 3)
+  }
+
   @Test(arguments: CourseCalendar.all)
   func `A calendar is accepted as it is, with its stages in a possible order`(calendar: CourseCalendar) throws
   {

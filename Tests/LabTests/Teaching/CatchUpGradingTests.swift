@@ -120,13 +120,21 @@ struct CatchUpGradingTests {
     }
   }
 
-  @Test func `Packaging warns while students can still earn the points`() throws {
+  @Test func `Packaging needs --early before the deadline, and warns while late work counts`() throws {
     let term = try Term(
       settings: "hard_stop: 3 days\n"
         + Term.deadlines.replacing("2020-09-27", with: "2090-09-27").replacing(
           "2020-10", with: "2090-10"))
     #expect(try term.lab("package --solution-through 1b").hasPrefix("Wrote catch-up-1B-swift.tar.gz"))
-    #expect(try term.lab("package --solution-through 1C").contains("1C: the deadline is 2090-09-27"))
+    #expect(
+      try term.lab("package --solution-through 1C", status: 64).contains("1C: the deadline is 2090-09-27"))
+    #expect(
+      try !term.files(in: ".").contains("catch-up-1C-swift.tar.gz")
+        && !term.open().gradebook.handedOutStages().contains("1C"))
+    try term.lab("package --solution-through 1C --early")
+    #expect(
+      try Term(in: Scratch.folder()).lab("package --solution-through 1A", status: 64).contains(
+        "your class's folder"))
     try term.lab("gradebook extend ana --assignment 1B 2090-01-01 --reason ill")
     #expect(try term.lab("package --solution-through 1B").contains("ana has an extension"))
     #expect(try Term().lab("package --solution-through 1A").contains("late work still counts"))

@@ -19,7 +19,7 @@ package enum SandboxRemedy {
     /// This machine.
     package static var current: Machine {
       var machine = Machine()
-      for (name, _, _) in blockingSettings {
+      for name in blockingSettings.map(\.name) + [appArmorSetting] {
         machine.settings[name] = KernelFile.lines(of: "/proc/sys/" + name.replacing(".", with: "/")).first
       }
       machine.isInContainer = KernelFile.lines(of: "/proc/self/status").contains("Seccomp:\t2")
@@ -43,8 +43,9 @@ package enum SandboxRemedy {
 
   private static let blockingSettings: [(name: String, blocking: String, allowing: String)] = [
     ("user.max_user_namespaces", "0", "15000"), ("kernel.unprivileged_userns_clone", "0", "1"),
-    ("kernel.apparmor_restrict_unprivileged_userns", "1", "0"),
   ]
+  /// With 1, as on Ubuntu 24.04, only a program with an AppArmor profile can use a user namespace.
+  private static let appArmorSetting: String = "kernel.apparmor_restrict_unprivileged_userns"
 
   /// The cause of a failed `SandboxProbe.check`, followed by the command that fixes it.
   package static func advice(for error: any Error, on machine: Machine = .current) -> Text {
@@ -67,17 +68,29 @@ package enum SandboxRemedy {
           \(folders.joined(separator: " "))
           """
       }
-      if let setting = blockingSettings.first(where: { machine.settings[$0.name] == $0.blocking }) {
-        return """
-          This system forbids unprivileged user namespaces. To allow them until the next boot, run: sudo \
-          sysctl \(setting.name)=\(setting.allowing)
-          """
-      }
+      // Inside a container, the host's settings cannot be changed.
       if machine.isInContainer {
         return """
           This container forbids the sandbox's namespaces. Start it with: docker run --security-opt \
           seccomp=unconfined --security-opt apparmor=unconfined --security-opt systempaths=unconfined
           """
+      }
+      if let setting = blockingSettings.first(where: { machine.settings[$0.name] == $0.blocking }) {
+        return """
+          This system forbids unprivileged user namespaces. To allow them, run: echo \(setting.name)=\(setting.allowing) | \
+          sudo tee -a /etc/sysctl.d/99-lab.conf && sudo sysctl --system
+          """
+      }
+      if machine.settings[appArmorSetting] == "1" {
+        let commands = """
+
+            sudo apt-get install apparmor-profiles
+            sudo cp /usr/share/apparmor/extra-profiles/bwrap-userns-restrict /etc/apparmor.d
+            sudo apparmor_parser -r /etc/apparmor.d/bwrap-userns-restrict
+          """
+        return
+          "AppArmor restricts user namespaces. To allow them for bubblewrap alone, also after a reboot, run:"
+          + Text(verbatim: commands)
       }
       return "To see whether bubblewrap works at all, run: bwrap --unshare-all --ro-bind / / true"
     }

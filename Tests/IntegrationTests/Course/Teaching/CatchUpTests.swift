@@ -64,7 +64,7 @@ struct CatchUpTests {
 
   @Test func `Unpacking replaces nothing, and the printed commands switch to the new code`() throws {
     let term = try Term(settings: "time_zone: UTC\nweeks: {week0: {due: 2090-01-01}}")
-    try term.lab("package --solution-through 0A --python --output code.tgz")
+    try term.lab("package --solution-through 0A --early --python --output code.tgz")
     try term.lab("start week0")
     try term.write("mine", to: "week0/Sources/Cafe/Server.swift")
     try term.write("mine too", to: "week0-catch-up-0A/README.md")
