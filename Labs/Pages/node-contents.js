@@ -64,7 +64,7 @@ function nodeContents(picture, { t, element, jumpButton, milliseconds, roleNames
 
   const changesOf = (event, part) => event.boot === 1 ? [] : event[part] ?? [];
   function changeText({ path, before, after }) {
-    if (after == null) return "− " + path;
+    if (after == null) return "− " + path + (before ? ": " + before : "");
     return before == null ? "+ " + path + (after && ": " + after) : `${path}: ${before} → ${after}`;
   }
   const listing = (id, lines) => Object.assign(element("pre", lines.slice(0, maxRows).join("\n")

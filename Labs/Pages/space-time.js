@@ -6,8 +6,14 @@ const events = picture.events, messages = picture.messages, facts = picture.fact
 const violation = picture.violation;
 // A key event, such as the commit of an entry that is lost later, matters even if no message leads from it to the violation.
 const past = new Set([...violation.past, ...violation.decisive]), decisive = new Set(violation.decisive);
+// A provided node is never at fault, even if a check has noticed the violation there.
+const isProvided = node => node <= (facts.givenNodes?.length ?? 0);
+const concerned = new Set(facts.concernedNodes.filter(node => !isProvided(node)));
 const lastEvents = new Set(violation.lastEvents);
-const concerned = new Set(facts.concernedNodes);
+// Unless a check has failed in one of the student's handlers, the last ones merely happen to be last.
+const suspects = [violation.wrongStep, violation.timerStop, violation.removal, violation.ignored].filter(id => id != null);
+const failsInHandler = violation.failingEvent != null && !isProvided(events[violation.failingEvent].node);
+const marked = (failsInHandler || !suspects.length ? [...lastEvents] : suspects).filter(id => !isProvided(events[id].node));
 const nodeCount = facts.nodeCount;
 const find = id => document.getElementById(id);
 const canvas = find("diagram"), pen = canvas.getContext("2d");
@@ -336,6 +342,7 @@ function draw() {
   pen.clip();
   drawFaults();
   drawViolationLine();
+  drawNodeLines();
   drawRoles();
   drawMessages();
   drawBadges();
@@ -435,6 +442,14 @@ function drawFaults() {
     pen.stroke();
     pen.setLineDash([]);
   }
+}
+
+function drawNodeLines() {
+  pen.strokeStyle = colours.rule;
+  pen.lineWidth = 1.5;
+  pen.beginPath();
+  for (const column of columns.values()) line(column.line, headHeight, column.line, Math.min(viewHeight, screenY(height - 30)));
+  pen.stroke();
 }
 
 function roleSpansIn(top, bottom, body) {
@@ -694,7 +709,7 @@ function drawEvents() {
     }
   }
   drawLabels(hasLine);
-  for (const id of lastEvents) mark(id, 11, colours.broken, []);
+  for (const id of marked) mark(id, 11, colours.broken, []);
   mark(state.selected, 8, colours.accent, []);
   if (state.hovered != null && state.hovered !== state.selected) mark(state.hovered, 8, colours.accent, [3, 3]);
 }
@@ -1321,15 +1336,8 @@ window.addEventListener("afterprint", () => {
 window.matchMedia("(prefers-color-scheme: dark)").addEventListener("change", () => { readColours(); wantsDrawing(); });
 // At once: a canvas of another size is empty, and a frame may be shown before the next one is drawn.
 new ResizeObserver(() => { resize(); draw(); }).observe(canvas);
-// The diagram takes the rest of the window, so that the violation is in sight without scrolling.
-function fillWindow() {
-  const top = document.querySelector("main").getBoundingClientRect().top + window.scrollY;
-  document.documentElement.style.setProperty("--top", Math.ceil(top) + "px");
-}
-window.addEventListener("resize", fillWindow);
 readColours();
 setForm();
-fillWindow();
 resize();
 layOut();
 toViolation();
@@ -1338,5 +1346,5 @@ showDetails();
 const history = document.querySelector(".history .scroll");
 if (history) history.scrollLeft = history.scrollWidth;
 // For whoever measures and tests the page.
-window.spaceTime = { state, draw, shown: () => shown, select, picture };
+window.spaceTime = { state, draw, shown: () => shown, select, picture, concerned, marked, columns: () => columns };
 })();

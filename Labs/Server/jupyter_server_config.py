@@ -7,6 +7,7 @@ from datetime import datetime, timezone
 from pathlib import Path
 from typing import Any
 
+from jupyter_archive import handlers as archive_handlers
 from jupyter_server.services.contents.checkpoints import AsyncCheckpoints
 from tornado.web import HTTPError
 
@@ -54,6 +55,23 @@ def before_save(model: dict[str, Any], path: str, contents_manager: Any) -> None
         folder = Path(contents_manager.root_dir, VERSIONS, path.strip("/"))
         keep_version(folder, model["replaces"], model["content"])
 
+
+def make_archive_without_token(handler: Any, archive_format: str) -> Any:
+    """A download gets passed on, and the token in .lab/workshop acts as the participant."""
+    archive = make_archive(handler, archive_format)
+    add = archive.add
+
+    def add_unless_private(file: str, name: str) -> None:
+        if "/.lab/workshop/" not in file:
+            add(file, name)
+
+    archive.add = add_unless_private
+    return archive
+
+
+# jupyter-archive has no setting for leaving files out. requirements.txt fixes its version.
+make_archive = archive_handlers.make_writer
+archive_handlers.make_writer = make_archive_without_token
 
 c = get_config()  # type: ignore[name-defined]  # noqa: F821
 

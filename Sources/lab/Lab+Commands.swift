@@ -49,7 +49,8 @@ extension Lab {
         The manual:  lab read manual
 
         Exit codes: 0 all passed, 1 a test failed, 3 did not build, 4 nothing was run, 5 undecided, \
-        64 wrong usage, 70 an error in lab itself, 75 interrupted work that the same command resumes, 130 interrupted.
+        64 wrong usage, 70 an error in lab itself, 75 interrupted work that the same command resumes, 130 interrupted. \
+        lab next exits with 0 even if a check fails.
         """,
       // In a build folder, finding the commit runs git, which other commands should not wait for.
       version: CommandLine.arguments.contains("--version")

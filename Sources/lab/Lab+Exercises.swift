@@ -17,30 +17,14 @@ extension Lab {
     var projects: [String] = (try? Course.containing(currentFolder)).map(ProjectFolder.all)?.map(\.week) ?? []
     /// True until a command that may run checks has been parsed.
     var onlyLooks: Bool = true
-    /// Whether this command has trusted the folder, even if that could not be saved.
-    var isTrusted: Bool = false
     /// A worker or a background command leaves the warnings to the command that started it.
     var warns: Bool = true
     var catalog = ExerciseCatalog()
     var isLoaded: Bool = false
     var reported: Set<Text> = []
 
-    private var access: ExerciseCatalog.Access {
-      guard let classFolder, let first = classFolder.exercises.first else { return .run }
-      let path = first.deletingLastPathComponent().path.pathFromCurrentFolder
-      guard isTrusted || classFolder.isTrusted else {
-        return .read(
-          """
-          the checks in \(path) may be a student's, so lab does not run them.
-            If they are yours, run this beside that folder: lab verify \(Screen.harmless(first.lastPathComponent)) --trust
-          """)
-      }
-      return onlyLooks
-        ? .read("its manifest is missing or damaged. Running lab verify on it writes one") : .run
-    }
-
     mutating func loadIfNeeded() {
-      if !isLoaded { catalog.load(classFolder, access: access, beside: Suites.all) }
+      if !isLoaded { catalog.load(classFolder, runsChecks: !onlyLooks, beside: Suites.all) }
       isLoaded = true
     }
 
@@ -103,7 +87,7 @@ extension Lab {
   /// Whether anybody reads this command's warnings.
   static var showsWarnings: Bool { exercises.withLock { $0.warns } }
 
-  /// Lets a command run the checks of a trusted folder, unless it only looks at the course.
+  /// Lets a command run the checks of trusted exercises, unless it only looks at the course.
   static func prepareExercises(for command: any ParsableCommand) {
     let looking: [any ParsableCommand.Type] = [
       ReadCommand.self, StatusCommand.self, DoctorCommand.self, HintCommand.self, JoinCommand.self,
@@ -116,13 +100,11 @@ extension Lab {
     }
   }
 
-  /// Trusts the class's folder if it has the exercise that the user has named, unless it may be a submission.
-  static func trustFolder(ofExercise word: String, evenIfSubmitted: Bool = false) {
-    let name = word.lowercased().trimmingCharacters(in: ["/"])
-    guard let folder = exercises.withLock({ $0.classFolder }),
-      folder.exercises.map(\.lastPathComponent).contains(name)
-    else { return }
-    if evenIfSubmitted || !folder.mayBeSubmission { trust(folder) }
+  /// Trusts exercises of the class's folder, as `body` chooses them.
+  static func trustExercises(_ body: (ClassFolder) throws -> Void) rethrows {
+    guard let folder = exercises.withLock({ $0.classFolder }) else { return }
+    try body(folder)
+    exercises.withLock { $0.isLoaded = false }
   }
 
   /// Uses the exercises beside a gradebook or `course.yaml`, whatever the current folder is. With nil, only installed ones.
@@ -133,17 +115,6 @@ extension Lab {
       guard folder != state.classFolder else { return }
       state.classFolder = folder
       state.isLoaded = false
-      state.isTrusted = false
-    }
-    if let folder, !folder.mayBeSubmission { trust(folder) }
-  }
-
-  private static func trust(_ folder: ClassFolder) {
-    // Without a home folder, as in an autograder, the trust lasts for this command.
-    if !folder.exercises.isEmpty { try? folder.trust() }
-    exercises.withLock { state in
-      state.isLoaded = state.isLoaded && state.isTrusted
-      state.isTrusted = true
     }
   }
 

@@ -5,6 +5,7 @@ import Curriculum
 import Foundation
 import Languages
 import Platform
+import Projects
 import StudentCommands
 import TerminalOutput
 
@@ -33,12 +34,7 @@ extension Lab {
   static func suite(_ word: String) throws(UsageError) -> Suite {
     let wanted = word.lowercased().trimmingCharacters(in: ["/"])
     let suites = suites
-    let found =
-      suites.first { $0.week == wanted }
-      ?? suites.first { suite in
-        [suite.title.english, suite.folder].contains { $0.lowercased() == wanted }
-          || suite.week == "week" + wanted
-      }
+    let found = suites.first { $0.week == wanted } ?? suites.first { $0.isCalled(wanted) }
     if let found { return found }
     if let problem = exerciseProblems[wanted] { throw UsageError(problem) }
     if let notice = hidingNotice(about: wanted) { throw UsageError(notice) }

@@ -28,6 +28,8 @@ import WorkshopClient
       try command.run()
     } catch is VerificationFailure {
       exit(withError: ExitCodes.failed)
+    } catch is VerificationUndecided {
+      exit(withError: ExitCodes.undecided)
     } catch let error as any CustomStringConvertible & Error where exitCode(ofOwn: error) != nil {
       Screen.complain(Text(describing: error))
       exit(withError: exitCode(ofOwn: error))

@@ -1,7 +1,7 @@
 """Compares the processor time and memory of two installations of lab, by running them in turn.
 
 Usage: python3 Tests/Benchmarks/compare.py OLD_LAB NEW_LAB [PART]...
-The parts are python, swift, grading-week0 and grading-week1, or one stage in Python, such as 1C.
+The parts are python, swift, edit, grading-week0 and grading-week1, or a stage in Python, as 1C.
 It needs `perf`, which also counts the processes in sandboxes.
 """
 
@@ -110,6 +110,21 @@ def compare_stage(labs: list[Installation], language: str, stage: str) -> None:
         show(f"{language} {stage} --quick", old, quick[0])
 
 
+def compare_edit(labs: list[Installation]) -> None:
+    """A new statement in a Swift function, and then a step that a visible test checks."""
+
+    def edit(lab: Installation) -> Cost:
+        file = lab.folder / "week3/Sources/Events/OrderService.swift"
+        call = "notImplemented()"
+        file.write_text(file.read_text().replace(call, f"_ = {time.time_ns()}; {call}", 1))
+        return lab.run("next", "3C")
+
+    for lab in labs:
+        lab.run("start", "week3", "--swift")
+        lab.run("next", "3C")
+    show("swift edit, next 3C", *alternate(labs, 5, edit))
+
+
 def compare_grading(labs: list[Installation], week: str) -> None:
     def grade(lab: Installation) -> Cost:
         gradebook = f"{time.time_ns()}.sqlite"
@@ -125,7 +140,7 @@ def compare_grading(labs: list[Installation], week: str) -> None:
 
 
 def main(old: str, new: str, *parts: str) -> None:
-    for part in parts or ("python", "swift", "grading-week0", "grading-week1"):
+    for part in parts or ("python", "swift", "edit", "grading-week0", "grading-week1"):
         with tempfile.TemporaryDirectory() as first, tempfile.TemporaryDirectory() as second:
             labs = [
                 Installation(str(Path(lab).absolute()), Path(folder))
@@ -133,6 +148,8 @@ def main(old: str, new: str, *parts: str) -> None:
             ]
             if part.startswith("grading-"):
                 compare_grading(labs, part.removeprefix("grading-"))
+            elif part == "edit":
+                compare_edit(labs)
             elif part in STAGES:
                 compare_stage(labs, "python", part)
             else:

@@ -90,6 +90,23 @@ async function checkTwin() {
   assert.ok(await page.evaluate("document.documentElement.scrollWidth <= innerWidth"), "nothing sticks out sideways");
 }
 
+async function checkDiagram(height) {
+  const share = await page.evaluate("document.getElementById('diagram').getBoundingClientRect().height / innerHeight");
+  assert.ok(share >= 0.75, `the diagram has three quarters of a window of ${height} pixels, not ${share}`);
+  const hasLines = await page.evaluate(`(() => {
+    const pen = document.getElementById("diagram").getContext("2d");
+    spaceTime.state.top = 0;
+    spaceTime.draw();
+    const paper = getComputedStyle(document.body).backgroundColor.match(/\\d+/g).join();
+    return [...spaceTime.columns().values()].every(({ line }) => Array.from({ length: 20 }, (_, row) => 32 + row)
+      .every(y => [-1, 0].some(side => pen.getImageData(Math.round(line) + side, y, 1, 1).data.slice(0, 3).join() !== paper)));
+  })()`);
+  assert.ok(hasLines, "each node has a line");
+  const blamed = await page.evaluate("[...spaceTime.concerned, ...spaceTime.marked.map(id => spaceTime.picture.events[id].node)]");
+  const provided = await page.evaluate("spaceTime.picture.facts.givenNodes?.length ?? 0");
+  assert.ok(blamed.every(node => node > provided), "no provided node is marked as failed");
+}
+
 async function measure(opening) {
   const result = await page.evaluate(`(async () => {
     const level = document.getElementById("level");
@@ -129,6 +146,8 @@ try {
       if (scheme === "light") await measure(opening);
     }
   }
+  await page.open(file, { width: 1366, height: 768, scheme: "light" });
+  await checkDiagram(768);
   assert.deepEqual(page.errors, [], "the console has no errors");
   console.log("passed: " + basename(file));
 } catch (error) {

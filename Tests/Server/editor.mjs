@@ -219,6 +219,8 @@ try {
     for (const path of [SERVER, "course/.lab-course.json"]) {
       assert.equal(execFileSync("tar", ["-xOf", archive, path], { encoding: "utf8" }), await who.read(path));
     }
+    const { token } = JSON.parse(await who.read("course/.lab/workshop/membership.json")).admission;
+    assert(token && !execFileSync("tar", ["-xOf", archive], { maxBuffer: 2 ** 30 }).includes(token), "the archive has the token");
   });
 
   await step("an open tab brings no old text back after a restart", async () => {

@@ -53,6 +53,7 @@ second_boot() {
   wait_for https://localhost/hub/login
   start_jupyter ana
   echo "ok: the board, the hub and a login work after a reboot"
+  expect "the home is mounted after a reboot" /dev/loop "$(findmnt "/srv/lab-server/$(account_of ana)")"
   expect "the rules apply after a reboot" 169.254.0.0/16 "$(rules_of ana)"
   hub/setup --restart ana
   expect "a participant is restarted" none "$(jupyter_of ana)"

@@ -55,8 +55,9 @@ shells_of() { inside pgrep --uid "$(account_of "$1")" --delimiter ' ' --exact ba
 as() {
   inside PYTHONPATH=/opt/lab-server/scripts python3 -B -c '
 import os, pwd, sys
-from lab_server import classroom, layout, options, sandbox
+from lab_server import classroom, homes, layout, options, sandbox
 account = pwd.getpwnam(classroom.account_name(sys.argv[1]))
+homes.mount(account.pw_name)
 own = sandbox.Sandbox(account, classroom.Classroom.read(layout.CLASS_FILE), options.Options.read())
 command = own.command("bash", "-c", sys.argv[2])
 os.execvp(command[0], command)' "$@" 2>&1 </dev/null || true

@@ -1,6 +1,7 @@
 """Usage: python -m labbuild SOURCE_FOLDER OUTPUT FILE...
 
-Each FILE is a path in SOURCE_FOLDER. It prints errors, warnings and uses of newer Python as JSON.
+Each FILE is a path in SOURCE_FOLDER, unless replacements/src beside OUTPUT has a file to use in its
+place. It prints errors, warnings and uses of newer Python as JSON.
 Without errors, it writes OUTPUT, a zip archive that this interpreter can run.
 """
 
@@ -10,7 +11,6 @@ import marshal
 import sys
 import warnings
 import zipfile
-from collections.abc import Iterable
 from importlib.machinery import SourceFileLoader
 from importlib.util import MAGIC_NUMBER
 from pathlib import Path, PurePath
@@ -72,9 +72,9 @@ def _main_module(root: Path, trees: dict[str, ast.Module], programs: dict[str, s
     return compile(source, "<main>", "exec")
 
 
-def _sources_module(root: Path, paths: Iterable[str]) -> CodeType:
+def _sources_module(files: dict[str, Path]) -> CodeType:
     """The sources' lines, for tracebacks."""
-    lines = {path: text(root / path).split("\n") for path in paths}
+    lines = {path: text(file).split("\n") for path, file in files.items()}
     return compile(f"LINES = {lines!a}", "<sources>", "exec")
 
 
@@ -105,9 +105,12 @@ def main(source_folder: str, output: str, *paths: str) -> None:
     trees: dict[str, ast.Module] = {}
     codes: dict[str, CodeType | None] = {}
     errors: list[dict[str, object]] = []
-    for path in paths:
+    replacements = Path(output).parent / "replacements/src"
+    replaced = {path for path in paths if (replacements / path).exists()}
+    files = {path: (replacements if path in replaced else root) / path for path in paths}
+    for path, file in files.items():
         try:
-            tree = trees[path] = ast.parse(read(root / path))
+            tree = trees[path] = ast.parse(read(file))
             codes[path] = compile(tree, root / path, "exec")
             found = [_located(finding, root) for finding in findings(tree, paths)]
             if path == _ENTRY_POINT and not entry_point.programs(tree):
@@ -118,13 +121,13 @@ def main(source_folder: str, output: str, *paths: str) -> None:
             found = [Finding(1, "syntax", f"{type(error).__name__}: {error}")]
         errors += [{"path": path, **finding._asdict()} for finding in found]
     if not errors:
-        own = _entry_modules(root, trees) | {"__sources__.py": _sources_module(root, trees)}
+        own = _entry_modules(root, trees) | {"__sources__.py": _sources_module(files)}
         _write(output, codes | _labkit() | own)
     report = {
         "errors": errors[:20],
         "typos": [typo._asdict() for typo in typos(trees)],
         "slips": [{"path": path, **slip._asdict()} for path, slip in slips(trees)][:20],
-        "needs": needs_of_files(root, paths),
+        "needs": needs_of_files(root, [path for path in paths if path not in replaced]),
     }
     print(json.dumps(report))
 

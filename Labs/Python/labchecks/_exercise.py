@@ -16,7 +16,8 @@ class Exercise:
     """`checks.py` assigns one to the variable `exercise`.
 
     `library` names the starter's files that stay the course's, by their paths from the contract.
-    `outage_ms` is the default of the scenarios whose rounds have crashes or partitions.
+    `outage_ms` is the default of the scenarios whose rounds have crashes or partitions. If there
+    are any, `lab verify` and `lab package` require it. With 0, they last only a few seconds.
     """
 
     def __init__(

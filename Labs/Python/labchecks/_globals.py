@@ -5,7 +5,9 @@ import sys
 from collections.abc import Sized
 from typing import TypeAlias
 
-# By module and name, the identity and size of each value.
+from labchecks._files import PRIVATE_FOLDER
+
+# By file and name, the identity and size of each value.
 Snapshot: TypeAlias = dict[tuple[str, str], tuple[int, int]]
 
 
@@ -14,10 +16,13 @@ def _size(value: object) -> int:
 
 
 def snapshot(sources: dict[str, str]) -> Snapshot:
-    modules = [path.removesuffix(".py") for path in sorted(sources)]
+    modules = {
+        path: path.removeprefix(PRIVATE_FOLDER + "/").removesuffix(".py")
+        for path in sorted(sources)
+    }
     return {
-        (module, name): (id(value), _size(value))
-        for module in modules
+        (path, name): (id(value), _size(value))
+        for path, module in modules.items()
         if module in sys.modules
         for name, value in vars(sys.modules[module]).items()
         if not name.startswith("__")
@@ -26,10 +31,9 @@ def snapshot(sources: dict[str, str]) -> Snapshot:
 
 def changed(before: Snapshot, sources: dict[str, str]) -> tuple[str, str] | None:
     """The name of a variable that has changed, and the file and line of its first assignment."""
-    for (module, name), state in snapshot(sources).items():
-        if before.get((module, name)) == state:
+    for (path, name), state in snapshot(sources).items():
+        if before.get((path, name)) == state:
             continue
-        path = f"{module}.py"
         lines = [
             node.lineno
             for node in ast.walk(ast.parse(sources[path]))

@@ -8,6 +8,7 @@ from importlib.machinery import ModuleSpec
 from types import ModuleType
 
 from labchecks._exercise import Exercise
+from labchecks._files import PRIVATE_FOLDER, FileAccess
 from labkit._errors import MissingHandlerError
 
 _RESERVED = {"checks", "provided", "programs", "labkit", "labbuild", "labchecks", "swift"}
@@ -16,8 +17,9 @@ _RESERVED = {"checks", "provided", "programs", "labkit", "labbuild", "labchecks"
 class _Importer:
     """Runs the exercise's files as if they were in the current folder, which has the data files."""
 
-    def __init__(self, sources: dict[str, str]) -> None:
+    def __init__(self, sources: dict[str, str], access: FileAccess) -> None:
         self._sources = sources
+        self._access = access
         self._folder = os.getcwd()
 
     def run(self, module: ModuleType, path: str) -> ModuleType:
@@ -26,24 +28,29 @@ class _Importer:
         return module
 
     def find_spec(self, name: str, path: object, target: object = None) -> ModuleSpec | None:
-        is_helper = name not in _RESERVED | {"private_checks"} and f"{name}.py" in self._sources
-        return ModuleSpec(name, self) if is_helper else None  # type: ignore[arg-type]
+        if name in _RESERVED | {"private_checks"}:
+            return None
+        for origin in (f"{name}.py", f"{PRIVATE_FOLDER}/{name}.py"):
+            if origin in self._sources:
+                return ModuleSpec(name, self, origin=origin)  # type: ignore[arg-type]
+        return None
 
     def create_module(self, spec: ModuleSpec) -> None:
         return None
 
     def exec_module(self, module: ModuleType) -> None:
-        self.run(module, f"{module.__name__}.py")
+        assert module.__spec__ and module.__spec__.origin
+        self._access.use_module(module, module.__spec__.origin)
+        self.run(module, module.__spec__.origin)
 
 
-def load(name: str, sources: dict[str, str], folder: str) -> Exercise:
+def load(name: str, sources: dict[str, str], access: FileAccess) -> Exercise:
     """Each file can import those before it, so public checks cannot depend on private ones."""
     package = name.replace("-", "")
     if package in sys.stdlib_module_names or package in _RESERVED:
         raise ValueError(f"there is already a module {package}. Give the exercise another name")
 
-    os.chdir(folder)
-    importer = _Importer(sources)
+    importer = _Importer(sources, access)
     sys.meta_path.append(importer)
 
     def run(module_name: str, path: str) -> ModuleType:
@@ -60,6 +67,7 @@ def load(name: str, sources: dict[str, str], folder: str) -> Exercise:
     # Students have only this part, so it must be valid by itself.
     exercise._manifest()
     exercise._is_private = True
+    access.enter(is_private=True)
     run("private_checks", "private_checks.py")
     return exercise
 
@@ -85,8 +93,8 @@ def located(error: BaseException, paths: Collection[str], function: object) -> s
     if isinstance(error, MissingHandlerError):
         message = f"the node needs the handler {error}"
     if isinstance(error, ModuleNotFoundError):
-        message += ". Of the exercise's files, import contract.py and those beside checks.py"
+        message += ". A helper module is beside checks.py or in private/, and begins with a letter"
     if isinstance(error, FileNotFoundError) and isinstance(error.filename, str):
         message = f"the checks have no file {os.path.relpath(error.filename)}. "
-        message += 'Put it into "data" beside checks.py, or write its whole name in the code'
+        message += "Move it into data/, which students get, or into private/, and open it there"
     return f"{places[-1]}: {type(error).__name__}: {message[:400]}".removesuffix(": ")

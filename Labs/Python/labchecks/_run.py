@@ -8,6 +8,7 @@ from typing import Any, Literal
 from labchecks import _arguments
 from labchecks._choices import Choices
 from labchecks._events import AnyEvent, Operation, Output, Received, Sent
+from labchecks._notation import Notation
 from labchecks._scenario import Scenario
 from labchecks._steering import Nodes, Steering
 from labkit import NodeId
@@ -39,6 +40,7 @@ class Run(Steering, Choices):
         count: int,
         seed: int,
         has_outage: bool,
+        notation: Notation,
         act: Callable[..., list[int]],
     ) -> None:
         super().__init__(scenario, count, act)
@@ -49,9 +51,14 @@ class Run(Steering, Choices):
         self.message_count = 0
         self._seed = self._run_seed = seed
         self._has_outage = has_outage
+        self._notation = notation
         self._is_in_script = False
         # What a violation is about, unless it says otherwise.
         self._latest: AnyEvent | None = None
+
+    def name_of(self, value: object) -> str:
+        """What the student's language calls a request, reply, output or message of this kind."""
+        return self._notation.name(type(value))
 
     def violation(
         self,
@@ -76,7 +83,7 @@ class Run(Steering, Choices):
         named = _listed(nodes) or [event.node for event in reversed(shown)] or self.members
         raise Finding(
             str(message),
-            [f"{round(value, 3)}" if isinstance(value, float) else str(value) for value in values],
+            [self._notation.text(value) for value in values],
             # A student's reply may name a node that does not exist.
             [self._number(node) for node in dict.fromkeys(named) if node in self._nodes],
             Maybe(None if about is None else str(about)),

@@ -1,13 +1,18 @@
 """Answers `lab`'s questions by calling the author's functions."""
 
 import json
+import os
 import signal
 import sys
 from collections.abc import Callable, Iterable
+from functools import cache
 from typing import Any, NoReturn, TypeAlias, TypeVar
 
 from labchecks import _globals, _link, _loading
 from labchecks._events import AnyEvent, Client, Event, Output, Received, Restart, Sent
+from labchecks._files import FileAccess
+from labchecks._notation import Notation
+from labchecks._program import Program
 from labchecks._provided import MALFORMED, ProvidedNode
 from labchecks._run import Finding, HandOver, Run
 from labkit._values import NODE_NAMES
@@ -20,15 +25,21 @@ _T = TypeVar("_T")
 
 _DONE: _Answer = ("done",)
 _MAX_SECONDS = 10
+# The limit ends a loop in a check. It grows with the run, because a script may act on each event.
 _MAX_ACTIONS = 20_000
+_ACTIONS_PER_EVENT = 10
+# A check that runs out of time among so many events has too much to read. It is not in a loop.
+_EVENTS_OF_BUSY_RUN = 5_000
+# How many held messages a run may list in all.
+_MAX_LISTED_MESSAGES = 2_000_000
 
 
 class _Abandoned(BaseException):
     """`lab` has begun another run while a check was waiting. The argument is its question."""
 
 
-def _time_out(*_: object) -> NoReturn:
-    raise TimeoutError(f"no return after {_MAX_SECONDS} s of processor time")
+class _Overloaded(BaseException):
+    """The student's nodes have produced more events than the checks can examine."""
 
 
 def _list(reader: Reader, element: Callable[[], _T]) -> list[_T]:
@@ -43,9 +54,13 @@ def _decoded(read: Callable[[bytes], Any], body: bytes) -> Any:
         return None
 
 
-def _malformed(node: int, value: object, allowed: Iterable[type]) -> _Answer:
-    found = Maybe(None if value is None else repr(value))
-    return "malformed", node, found, " | ".join(kind.__name__ for kind in allowed) or "-"
+@cache
+def _notation_of(program: Program, language: str) -> Notation:
+    cases: list[type] = []
+    for declared in (codecs.declared for codecs in program._codecs):
+        cases += [*declared.replies, *declared.outputs, *declared.messages]
+        cases += [reply for replies in declared.replies.values() for reply in replies]
+    return Notation(language, cases)
 
 
 class Server:
@@ -56,11 +71,12 @@ class Server:
         # The author's function that is running, or has returned last.
         self._function: object = None
         self._may_act = False
+        self._event_count = 0
 
     def serve(self) -> NoReturn:
         # On Ctrl-C, `lab` ends this process.
         signal.signal(signal.SIGINT, signal.SIG_IGN)
-        signal.signal(signal.SIGVTALRM, _time_out)
+        signal.signal(signal.SIGVTALRM, self._time_out)
         signal.pthread_sigmask(signal.SIG_UNBLOCK, [signal.SIGVTALRM])
         sys.stdout = sys.stderr
         while True:
@@ -74,15 +90,22 @@ class Server:
         self._may_act = question == "check"
         try:
             _link.send(getattr(self, question)(reader))
+        except _Overloaded:
+            _link.send(("overloaded", self._event_count))
         except (Exception, SystemExit, Finding) as error:
             _link.send(("error", _loading.located(error, self._paths, self._function)))
+
+    def _time_out(self, *_: object) -> NoReturn:
+        if self._event_count >= _EVENTS_OF_BUSY_RUN:
+            raise _Overloaded
+        raise TimeoutError(f"no return after {_MAX_SECONDS} s of processor time")
 
     def _act(self, *action: object) -> list[int]:
         """Has `lab` carry out an action, and answers its questions meanwhile."""
         if not self._may_act:
             raise RuntimeError("only a script, a goal or a budget can act on the run")
         self._actions += 1
-        if self._actions > _MAX_ACTIONS:
+        if self._actions > _MAX_ACTIONS + _ACTIONS_PER_EVENT * self._event_count:
             raise RuntimeError(f"over {_MAX_ACTIONS} actions in one run. Give this loop a deadline")
         waiting = self._function, self._run._latest
         _link.send(("action", *action))
@@ -96,7 +119,11 @@ class Server:
         self._function, self._run._latest = waiting
         self._may_act = True
         self._update(reader)
-        return _list(reader, reader.integer)
+        numbers = _list(reader, reader.integer)
+        self._listed_count += len(numbers) if action[0] == "awaitHeld" else 0
+        if self._listed_count > _MAX_LISTED_MESSAGES:
+            raise _Overloaded
+        return numbers
 
     def _update(self, reader: Reader) -> Run:
         run = self._run
@@ -109,6 +136,11 @@ class Server:
     def _call(self, function: Any, *arguments: object) -> Any:
         self._function = function
         return function(*arguments)
+
+    def _malformed(self, node: int, value: object, allowed: Iterable[type]) -> _Answer:
+        notation = self._run._notation
+        found = Maybe(None if value is None else notation.text(value))
+        return "malformed", node, found, " | ".join(map(notation.name, allowed)) or "-"
 
     def _run_check(self, index: int, *events: AnyEvent) -> _Answer:
         check, run = self._exercise._checks[index], self._run
@@ -132,16 +164,20 @@ class Server:
         name = reader.text()
         self._paths = _list(reader, reader.text)
         self._sources = dict(zip(self._paths, _list(reader, reader.text), strict=True))
-        self._exercise = _loading.load(name, self._sources, reader.text())
+        os.chdir(reader.text())
+        self._access = FileAccess(os.getcwd())
+        self._exercise = _loading.load(name, self._sources, self._access)
         self._globals = _globals.snapshot(self._sources)
         return "manifest", json.dumps(self._exercise._manifest()).encode()
 
     def begin(self, reader: Reader) -> _Answer:
         scenario = self._exercise._scenarios[reader.text()]
+        self._access.enter(is_private=scenario.is_private)
         program = self._program = scenario.program
         count, seed, has_outage = reader.integer(), reader.integer(), bool(reader.byte())
-        run = self._run = Run(scenario, count, seed, has_outage, self._act)
-        self._actions = 0
+        notation = _notation_of(program, reader.text())
+        run = self._run = Run(scenario, count, seed, has_outage, notation, self._act)
+        self._actions = self._event_count = self._listed_count = 0
         self._invariants: dict[type, list[int]] = {}
         for index, check in enumerate(self._exercise._checks):
             for kind in check.events if check.applies_to(scenario) else ():
@@ -177,7 +213,7 @@ class Server:
             value = event.reply = _decoded(codecs.reply.read, body)
             event.replied_ms = run.now_ms
         elif node in self._provided and body.startswith(MALFORMED):
-            return _malformed(body[1], None, codecs.declared.messages)
+            return self._malformed(body[1], None, codecs.declared.messages)
         else:
             allowed = codecs.declared.outputs
             value = _decoded(codecs.output.read, body)
@@ -186,7 +222,7 @@ class Server:
         if not isinstance(value, allowed):
             if node in self._provided:
                 return "error", f"provided.py: n{node} must not reply {value!r} to this request"
-            return _malformed(node, value, allowed)
+            return self._malformed(node, value, allowed)
         event._record = self._record
         return self._run_invariants(event)
 
@@ -197,7 +233,7 @@ class Server:
         codecs = run._scenario.codecs_of(sender)
         value = _decoded(codecs.message.read, body) if body else None
         if body and value is None and Reader(body).text() in map(tag_of, codecs.declared.messages):
-            return _malformed(sender, None, codecs.declared.messages)
+            return self._malformed(sender, None, codecs.declared.messages)
         ends = NODE_NAMES[sender], NODE_NAMES[receiver]
         index = len(run._messages)
         message = Sent(*ends, value, size, run.now_ms, follows_persist, index, self._record)
@@ -216,6 +252,7 @@ class Server:
         return self._run_invariants(Restart(NODE_NAMES[reader.integer()], run.now_ms, self._record))
 
     def _run_invariants(self, event: AnyEvent) -> _Answer:
+        self._event_count += 1
         self._run._latest = event
         for index in self._invariants.get(type(event), ()):
             if (answer := self._run_check(index, event)) is not _DONE:
@@ -243,6 +280,9 @@ class Server:
         found = _globals.changed(self._globals, self._sources)
         return _DONE if found is None else ("global", *found)
 
+    def files(self, _: Reader) -> _Answer:
+        return "files", sorted(self._access.used_publicly), sorted(self._access.used_privately)
+
     def history(self, _: Reader) -> _Answer:
         translate = self._program._make_entry
         entries = [self._call(translate, each.request, each.reply) for each in self._run.operations]
@@ -252,15 +292,17 @@ class Server:
 
     def event(self, reader: Reader) -> _Answer:
         node = self._provided[reader.integer()]
+        self._event_count += 1
         self._function = node.kind.start
         return "result", node.handle(reader.raw())
 
     def describe(self, reader: Reader) -> _Answer:
-        name, body = reader.text(), reader.raw()
+        name, body, language = reader.text(), reader.raw(), reader.text()
         for program in self._exercise._programs:
             for codecs in program._codecs if name in ("", *program._roles) else ():
                 for codec in (codecs.request, codecs.reply) if name else (codecs.output,):
                     if (value := _decoded(codec.read, body)) is not None:
                         key = Maybe(str(value.key) if hasattr(value, "key") else None)
-                        return "description", repr(value), key, program._merges_retries
+                        text = _notation_of(program, language).text(value)
+                        return "description", text, key, program._merges_retries
         return _DONE

@@ -19,8 +19,11 @@ class Disk(Mapping[str, Any]):
 
     def __init__(self, encoded: Mapping[str, bytes] | None = None) -> None:
         self._encoded = dict(encoded or {})
+        # A failure's screen names the keys that a node has looked for in vain.
+        self._lookups: set[str] = set()
 
     def __getitem__(self, key: str) -> Any:
+        self._lookups.add(str(key))
         return decode(self._encoded[key])
 
     def __iter__(self) -> Iterator[str]:

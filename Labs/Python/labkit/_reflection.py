@@ -65,3 +65,9 @@ def is_frozen(kind: type) -> bool:
     members = (member for base in kind.__mro__ for member in vars(base).values())
     has_option = getattr(vars(kind).get("__dataclass_params__"), "frozen", False)
     return has_option and not any(isinstance(member, cached_property) for member in members)
+
+
+def is_dictionary(value: object) -> bool:
+    """Whether it is a `dict`, or the `frozendict` of Python 3.15."""
+    kind = type(value)
+    return isinstance(value, dict) or (kind.__module__, kind.__name__) == ("builtins", "frozendict")

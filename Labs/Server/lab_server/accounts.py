@@ -5,7 +5,7 @@ import pwd
 import subprocess
 from pathlib import Path
 
-from . import layout
+from . import homes, layout
 from .errors import SetupError, run
 
 COMMENT = "lab participant"
@@ -20,7 +20,7 @@ def existing() -> list[str]:
     return [account.pw_name for account in pwd.getpwall() if _is_ours(account)]
 
 
-def ensure(name: str) -> pwd.struct_passwd:
+def ensure(name: str, home_mib: int) -> pwd.struct_passwd:
     """Creates an account and its private home, unless they exist."""
     home = layout.HOMES / name
     try:
@@ -34,7 +34,7 @@ def ensure(name: str) -> pwd.struct_passwd:
         account = pwd.getpwnam(name)
     if not _is_ours(account):
         raise SetupError(f"the account {name} exists, but setup did not create it. Rename it.")
-    home.mkdir(mode=0o700, exist_ok=True)
+    homes.ensure(name, home_mib)
     home.chmod(0o700)
     # The home is new, or was kept when its account was removed.
     if home.stat().st_uid != account.pw_uid:
@@ -59,6 +59,7 @@ def end_processes(name: str) -> None:
 def remove(name: str) -> None:
     """Removes an account. Its home goes to root, because another account may get its uid."""
     end_processes(name)
+    homes.release(name)
     run("userdel", "--force", name, failure=f"cannot remove the account {name}:")
     home = layout.HOMES / name
     if home.exists():

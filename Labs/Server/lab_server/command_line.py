@@ -85,6 +85,7 @@ def parse(description: str | None) -> argparse.Namespace:
     add("--port", type=number(1, 65535), help=f"the port to listen on ({default.port})")
     add("--cores", type=number(1, 1024), help=f"cores per participant ({default.cores})")
     add("--memory", type=number(512, 2**20), help=f"MiB per participant ({default.memory})")
+    add("--disk", type=number(128, 2**20), help="MiB per home (512, or 2048 with Swift)")
     add(
         "--processes",
         type=number(128, 2**16),

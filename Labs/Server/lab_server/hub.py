@@ -16,10 +16,11 @@ from jupyterhub.spawner import LocalProcessSpawner, SpawnException
 from jupyterhub.utils import get_browser_protocol, random_port, wait_for_http_server
 from tornado.web import HTTPError
 
-from . import accounts, hub_api, layout
+from . import accounts, homes, hub_api, layout
 from .classroom import Classroom, account_name
+from .layout import MIB
 from .options import Options
-from .sandbox import MIB, Sandbox
+from .sandbox import Sandbox
 
 MAX_FAILURES_PER_MINUTE = 5
 COMMAND_SECONDS = 15
@@ -27,10 +28,12 @@ START_FAILED = {
     "en": "JupyterLab ended while starting. Show this to your instructor.",
     "ko": "JupyterLab이 시작 도중 종료되었습니다. 이 화면을 강사에게 보여 주세요.",
 }
-DISK_FULL = {"en": "The server's disk is full.", "ko": "서버의 디스크가 가득 찼습니다."}
+DISK_FULL = {"en": "Your home folder is full.", "ko": "홈 폴더가 가득 찼습니다."}
 
 
 def _sandbox(name: str) -> Sandbox:
+    # After a reboot, the first login mounts the home.
+    homes.mount(name)
     return Sandbox(pwd.getpwnam(name), Classroom.read(layout.CLASS_FILE), Options.read())
 
 

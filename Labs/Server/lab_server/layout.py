@@ -2,6 +2,8 @@
 
 from pathlib import Path
 
+MIB = 1024 * 1024
+
 # Programs, which participants can read.
 PROGRAMS = Path("/opt/lab-server")
 VENV = PROGRAMS / "venv"
@@ -17,6 +19,7 @@ OPTIONS_FILE = STATE / "options.json"
 TOKEN_FILE = STATE / "setup-token"
 
 HOMES = Path("/srv/lab-server")
+HOME_IMAGES = HOMES / ".images"
 
 # Every participant's network has the hub's API port too, so JupyterHub's default, 8081,
 # would collide with a live cluster's second node.

@@ -17,7 +17,6 @@ TUN = Path("/dev/net/tun")
 NAMESPACE_SETTINGS = [
     ("user.max_user_namespaces", "0", "15000"),
     ("kernel.unprivileged_userns_clone", "0", "1"),
-    ("kernel.apparmor_restrict_unprivileged_userns", "1", "0"),
 ]
 
 
@@ -51,6 +50,14 @@ def require_namespaces() -> None:
         ) from error
     if TUN.stat().st_mode & 0o006 != 0o006:
         raise SetupError(f"participants cannot open {TUN}. Run: chmod 666 {TUN}")
+
+
+def require_loop_devices() -> None:
+    if not Path("/dev/loop-control").exists():
+        raise SetupError(
+            "there are no loop devices, which the homes need. Run: modprobe loop."
+            " If this is a container, use a virtual machine."
+        )
 
 
 def find_swift(named: str, classroom: Classroom) -> str:

@@ -11,10 +11,12 @@ from . import layout
 class Options:
     host: str = "127.0.0.1"
     port: int = 8000
-    # The limits per participant. Memory is in MiB.
+    # The limits per participant. Memory and disk are in MiB.
     cores: int = 4
     memory: int = 2048
     processes: int = 512
+    # With 0, it depends on whether participants have Swift.
+    disk: int = 0
     # The folder with swiftc; empty if participants have no Swift.
     swift: str = ""
     # The address in links; if empty, the one through which the participant started their server.
@@ -34,6 +36,10 @@ class Options:
 
     def write(self) -> None:
         layout.write_private(layout.OPTIONS_FILE, json.dumps(asdict(self)))
+
+    @property
+    def home_mib(self) -> int:
+        return self.disk or (2048 if self.swift else 512)
 
     @property
     def url(self) -> str:

@@ -13,7 +13,7 @@ from .errors import SetupError, run
 
 PACKAGES = [
     *("bubblewrap", "passt", "node-configurable-http-proxy", "python3-venv", "ca-certificates"),
-    "nftables",
+    *("nftables", "e2fsprogs", "mount"),
     # What lab and the handouts use.
     *("bash-completion", "curl", "git", "kcat", "less", "procps"),
     *("python3-pytest", "tzdata"),

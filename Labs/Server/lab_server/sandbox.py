@@ -11,10 +11,10 @@ from pathlib import Path
 
 from . import layout
 from .classroom import Classroom
+from .layout import MIB
 from .network import Network
 from .options import Options
 
-MIB = 1024 * 1024
 SLICE = "lab-participants.slice"
 
 

@@ -6,6 +6,7 @@ an empty value, as in --proxy '', turns one off. See: lab read shared-server
 """
 
 import argparse
+import contextlib
 import dataclasses
 import ipaddress
 import os
@@ -19,6 +20,7 @@ from . import (
     board,
     caddy,
     command_line,
+    homes,
     hub_api,
     layout,
     machine,
@@ -41,10 +43,15 @@ RESTART_FILE = layout.STATE / "pending-restart"
 def enrol(classroom: Classroom, options: Options) -> None:
     """Creates the accounts and their course folders, and then lets their owners log in."""
     print("Preparing the accounts")
+    # No program may write to a home while it moves into an image.
+    for name in accounts.existing():
+        if name in classroom.participants and homes.must_move(name, options.home_mib):
+            service.stop()
+            accounts.end_processes(name)
     for name, participant in classroom.participants.items():
-        if (layout.HOMES / name / "course").exists() and name in accounts.existing():
+        sandbox = Sandbox(accounts.ensure(name, options.home_mib), classroom, options)
+        if (layout.HOMES / name / "course").exists():
             continue
-        sandbox = Sandbox(accounts.ensure(name), classroom, options)
         failure = f"cannot start the course folder of {participant.id}:"
         run(*sandbox.command(*sandbox.start_course()), failure=failure)
     logouts = LOGOUTS_FILE.read_text().split() if LOGOUTS_FILE.exists() else []
@@ -60,6 +67,7 @@ def enrol(classroom: Classroom, options: Options) -> None:
 def install(arguments: argparse.Namespace) -> None:
     machine.require_release()
     machine.require_namespaces()
+    machine.require_loop_devices()
     classroom = Classroom.read(SOURCE / "class.json")
     previous = Options.read()
     options = dataclasses.replace(previous, **command_line.chosen(arguments))
@@ -74,6 +82,7 @@ def install(arguments: argparse.Namespace) -> None:
         folder.chmod(mode)
     if not layout.TOKEN_FILE.exists():
         layout.write_private(layout.TOKEN_FILE, secrets.token_hex(32))
+    homes.require_space([*classroom.participants, trial.ACCOUNT], options.home_mib)
     machine.require_host_name(options)
     machine.require_free_ports(options, previous)
 
@@ -130,6 +139,7 @@ def report(classroom: Classroom, options: Options) -> None:
     print(f"Participants reach no private or link-local address, except: {', '.join(allowed)}.")
     if not options.proxy and {"http_proxy", "https_proxy"} & set(map(str.lower, os.environ)):
         print("You use an HTTP proxy. To let participants use it too, add --proxy URL.")
+    print(f"Each home has {options.home_mib} MiB. To enlarge them, add --disk MIB.")
     if not options.swift:
         print("There is no Swift here, so participants can use only Python.")
     if not layout.has_systemd():
@@ -158,6 +168,8 @@ def remove() -> None:
     service.remove()
     for name in accounts.existing():
         accounts.remove(name)
+    with contextlib.suppress(OSError):
+        layout.HOME_IMAGES.rmdir()
     for folder in (layout.PROGRAMS, layout.STATE):
         shutil.rmtree(folder, ignore_errors=True)
     print("Removed the services and the accounts. Debian's packages stay installed.")

@@ -25,7 +25,7 @@ EDITOR_PATHS = {
 
 def try_machine(classroom: Classroom, options: Options) -> None:
     """Raises unless the sandbox works, hides the instructor's files, and can run lab."""
-    with _account() as account:
+    with _account(options) as account:
         sandbox = Sandbox(account, classroom, options)
         run(
             *sandbox.command("true"),
@@ -42,7 +42,7 @@ def try_editor(options: Options) -> None:
     server = f"{options.local_url}user/{ACCOUNT}/"
     # An interrupted trial leaves its user in the hub.
     hub_api.log_out(ACCOUNT)
-    with _account():
+    with _account(options):
         try:
             hub_api.start_server(ACCOUNT)
             _use_editor(server)
@@ -64,8 +64,8 @@ def _use_editor(server: str) -> None:
 
 
 @contextlib.contextmanager
-def _account() -> Iterator[pwd.struct_passwd]:
-    account = accounts.ensure(ACCOUNT)
+def _account(options: Options) -> Iterator[pwd.struct_passwd]:
+    account = accounts.ensure(ACCOUNT, options.home_mib)
     try:
         yield account
     finally:

@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from labchecks import Sent
+from labchecks import Run, Sent
 
 from paxos import contract
 
@@ -21,5 +21,5 @@ def slots(message: Any) -> Any:
     return {0: getattr(message, "value", None)}
 
 
-def name(event: Sent, slot: int = 0) -> str:
-    return f"{type(event.value).__name__}({event.value.ballot}{f', slot {slot}' if slot else ''})"
+def name(run: Run, event: Sent, slot: int = 0) -> str:
+    return f"{run.name_of(event.value)}({event.value.ballot}{f', slot {slot}' if slot else ''})"

@@ -36,7 +36,7 @@ public struct WeekBuild: Sendable {
     return String(digest, radix: 16)
   }
 
-  /// The digest of each source file, by its path in the week's package.
+  /// The digest of each source file as the grader would build it, by its path in the week's package.
   func sourceDigests() throws -> [String: UInt64] {
     let week = course.folder(of: suite)
     guard FileManager.default.fileExists(atPath: week.path) else {
@@ -47,7 +47,21 @@ public struct WeekBuild: Sendable {
     for path in try SourceFiles.all(in: week) where path.hasSuffix(language.layout.sourceSuffix) {
       digests[path] = stableHash(try Data(contentsOf: week.appendingPathComponent(path)))
     }
-    return digests
+    guard course.replacesFixedFiles, !suite.isProject else { return digests }
+    // The grader drops a file that the student has added to the entry point's folder.
+    let fixed = try suite.fixedFiles()
+    let entryPoint = language.layout.entryPoint(of: suite)
+    return try digests.filter { !$0.key.hasPrefix(entryPoint) || fixed[$0.key] != nil }
+      .merging(course.replacements(in: suite).mapValues { stableHash($0) }) { $1 }
+  }
+
+  /// Writes the course's versions of edited fixed files, which the build takes in their place.
+  private func writeReplacements(into products: URL) throws {
+    let folder = products.appendingPathComponent(BuildJob.replacementsFolder)
+    try? FileManager.default.removeItem(at: folder)
+    for (path, content) in try course.replacements(in: suite) {
+      try Course.writeWhole(content, to: folder.appendingPathComponent(path))
+    }
   }
 
   /// The built program's path. Builds only if these sources were not built before; one build at a time.
@@ -131,6 +145,7 @@ public struct WeekBuild: Sendable {
     _ = FileManager.default.createFile(atPath: logFile.path, contents: nil)
     let log = try FileHandle(forWritingTo: logFile)
     defer { try? log.close() }
+    try writeReplacements(into: products)
     let user = try StudentUser.current()
     try user?.handOver(products)
     let environment = ["PATH=/usr/bin:/bin", "HOME=\(products.path)", "TMPDIR=\(products.path)"]

@@ -1,9 +1,10 @@
 import Curriculum
 import Foundation
+import Languages
 import Localization
 import Platform
 
-/// Keeps a student's copies of an exercise's fixed files, such as the contract, equal to the course's.
+/// The files that the grader takes from the course: the entry point, and an exercise's contract and library.
 extension Course {
   /// Replaces the copies that the student has not edited, and returns what it did, a line each.
   package func updateFixedFiles(of suite: Suite) throws -> [Text] {
@@ -36,19 +37,42 @@ extension Course {
 
   /// A warning for each copy that differs from the course's.
   package func fixedFileWarnings(of suite: Suite) -> [Text] {
-    editedFixedFiles(of: suite).map { path in
+    // An earlier release's entry point of a week is not a student's edit.
+    editedFixedFiles(of: suite).filter { path in
+      let before = try? Data(contentsOf: handedOut(path, of: suite))
+      return suite.exercise != nil
+        || before != nil && ownCopy(of: path, in: suite)?.codeLines != before?.codeLines
+    }.map { path in
       let shown = folder(of: suite).appendingPathComponent(path).path.pathFromCurrentFolder
       return "\(shown) is edited or out of date." + "\n  "
-        + "The grader uses the course's copy. Get it: lab start \(suite.week) --update"
+        + "lab test and the grader use the course's copy. Get it: lab start \(suite.week) --update"
     }
   }
 
-  func editedFixedFiles(of suite: Suite) -> [String] {
-    let fixed = suite.exercise?.fixedFiles(in: asStarted(suite).language) ?? [:]
-    return fixed.filter { ownCopy(of: $0.key, in: suite)?.codeLines != $0.value.codeLines }.keys.sorted()
+  func editedFixedFiles(of suite: Suite) -> [String] { ((try? replacements(in: suite)) ?? [:]).keys.sorted() }
+
+  /// The course's version of each fixed file whose copy differs or is missing, by its path.
+  package func replacements(in suite: Suite) throws -> [String: Data] {
+    guard replacesFixedFiles else { return [:] }
+    return try asStarted(suite).fixedFiles().filter {
+      ownCopy(of: $0.key, in: suite)?.codeLines != $0.value.codeLines
+    }
   }
 
   private func ownCopy(of path: String, in suite: Suite) -> Data? {
     try? Data(contentsOf: folder(of: suite).appendingPathComponent(path))
+  }
+}
+
+extension Suite {
+  /// By their paths in a student's folder. A project has none.
+  package func fixedFiles() throws -> [String: Data] {
+    if let exercise { return exercise.fixedFiles(in: language) }
+    guard kind != .project else { return [:] }
+    let starter = try codeFolder(in: starterFolder())
+    let layout = language.layout
+    return try SourceFiles.all(in: starter.appendingPathComponent(layout.sourceFolder))
+      .map { layout.sourceFolder + $0 }.filter { $0.hasPrefix(layout.entryPoint(of: self)) }
+      .reduce(into: [:]) { $0[$1] = try Data(contentsOf: starter.appendingPathComponent($1)) }
   }
 }

@@ -36,6 +36,10 @@ public enum CourseLanguage: String, Sendable, CaseIterable, Codable {
 /// A student's course folder: `.lab/`, and a folder a week.
 public struct Course: Workspace {
   public let folder: URL
+  /// Whether builds use the course's entry point and contract in place of edited copies, as the grader does.
+  package var replacesFixedFiles: Bool = true
+  /// The language that one command has asked for, in place of the folder's own.
+  package var requestedLanguage: CourseLanguage?
 
   public init(folder: URL) { self.folder = folder }
 
@@ -90,7 +94,7 @@ public struct Course: Workspace {
   }
 
   /// The language that the student chose for handout and hints.
-  public var language: CourseLanguage { (try? versions().language) ?? .english }
+  public var language: CourseLanguage { requestedLanguage ?? (try? versions().language) ?? .english }
 
 }
 

@@ -10,9 +10,7 @@ extension ExerciseFolder {
 
   /// The paths of the files that students get as they are. A file that `lab` does not know stays private.
   package func publicPaths() throws -> [String] {
-    let pagesAndCode = try SourceFiles.all(in: url).filter { path in
-      Self.pageAndCodeNames.contains(String(path.prefix { $0 != "/" })) && !Self.isEditorBackup(path)
-    }
+    let pagesAndCode = try SourceFiles.all(in: url).filter(Self.isInPageOrCode)
     return try Set(pagesAndCode + checkFiles.keys + imagePaths()).subtracting(privatePaths).sorted()
   }
 
@@ -27,12 +25,16 @@ extension ExerciseFolder {
         || Self.stepFolders.contains(parts[0]) && parts.count == 4
       let isPatch = isInPatchFolder && path.hasSuffix(".patch")
       let isAuthorsCode = isInLanguage && (isPatch || Self.solutionFolders.contains(parts[0]))
-      return !used.contains(path) && !isAuthorsCode && !parts.contains { $0.hasPrefix("_") }
+      return !used.contains(path) && !isAuthorsCode && !Self.isDraft(path)
     }
   }
 
+  static func isInPageOrCode(_ path: String) -> Bool {
+    pageAndCodeNames.contains(String(path.prefix { $0 != "/" })) && !isEditorBackup(path)
+  }
+
   static func isInPrivateFolder(_ path: String) -> Bool {
-    (patchFolders + stepFolders + solutionFolders).contains { path.hasPrefix($0 + "/") }
+    ([privateFolder] + patchFolders + stepFolders + solutionFolders).contains { path.hasPrefix($0 + "/") }
   }
 
   /// The paths of its translations, which may include those of private checks.
@@ -47,7 +49,7 @@ extension ExerciseFolder {
   package func copy(into parent: URL, withPrivateChecks: Bool) throws -> URL {
     let target = parent.appendingPathComponent("\(Self.parentName)/\(name)")
     try FileManager.default.makeEmptyFolder(at: target)
-    let others = catalogPaths() + (privatePaths + [Self.manifestName]).filter(exists)
+    let others = catalogPaths() + privatePaths + [Self.manifestName].filter(exists)
     for path in try publicPaths() + (withPrivateChecks ? others : []) {
       let asRead = sources[path].map { Data($0.utf8) } ?? dataFiles[path]?.contents
       let content = try asRead ?? Data(contentsOf: url.appendingPathComponent(path))
@@ -60,8 +62,4 @@ extension ExerciseFolder {
     FileManager.default.fileExists(atPath: url.appendingPathComponent(path).path)
   }
 
-  /// A starter is often made from the solution, which its backup then still has.
-  private static func isEditorBackup(_ path: String) -> Bool {
-    ["~", "#", ".bak", ".orig", ".rej"].contains(where: path.hasSuffix)
-  }
 }

@@ -2,61 +2,80 @@ import Foundation
 import Languages
 import Platform
 
-/// The helper modules and data files of an exercise's checks.
-///
-/// A file belongs to the checks only if their code names it, so that an author's other files stay private.
+/// The helper modules and data files of an exercise's checks. A file's place decides who gets it.
 extension ExerciseFolder {
-  /// The folder whose files all belong to the code that names it.
-  private static let dataFolder: String = "data"
-  /// Every command reads the data files, and every student gets them.
+  /// The folder of the data files that students get.
+  package static let dataFolder: String = "data"
+  /// The folder of the data files and helper modules that only the private checks can use.
+  package static let privateFolder: String = "private"
+
+  /// Every command reads the data files.
   private static let maxDataBytes: Int = 4 << 20
   private static let moduleSuffix: String = CheckProgram.language.layout.sourceSuffix
 
-  /// Reads the files that the checks name, directly or through a helper module.
+  /// The paths of the private checks, and of their modules and data files.
+  package var privatePaths: [String] { checkFiles.keys.filter(Self.isPrivate).sorted() }
+
+  /// The paths of the data files that students get.
+  package var publicDataPaths: [String] { dataFiles.keys.filter { !Self.isPrivate($0) }.sorted() }
+
+  /// The paths of the helper modules that students get.
+  package var publicModulePaths: [String] {
+    sources.keys.filter { !$0.contains("/") && !Self.mainModules.contains($0) }.sorted()
+  }
+
+  private static var mainModules: [String] {
+    [CheckProgram.mainFile, CheckProgram.providedFile, CheckProgram.privateFile]
+  }
+
+  /// Whether a path is that of the private checks, or is in their folder.
+  package static func isPrivate(_ path: String) -> Bool {
+    path == CheckProgram.privateFile || path.hasPrefix(privateFolder + "/")
+  }
+
+  /// Whether a path is that of an author's note or draft: its name or one of its folders begins with "_".
+  package static func isDraft(_ path: String) -> Bool {
+    path.split(separator: "/").contains { $0.hasPrefix("_") }
+  }
+
+  /// Reads the modules beside the checks, and the two folders.
   mutating func readAttachments() throws {
-    let ownNames =
-      Self.pageAndCodeNames + [
-        CheckProgram.privateFile, Self.manifestName, module.lowercased() + Self.moduleSuffix,
-      ]
-    var unread = try FileManager.default.contentsOfDirectory(atPath: url.path).sorted().filter { name in
-      name == Self.dataFolder || (name.contains(".") && !name.hasPrefix(".") && !ownNames.contains(name))
+    let modules = try FileManager.default.contentsOfDirectory(atPath: url.path).filter { name in
+      name.hasSuffix(Self.moduleSuffix) && !name.hasPrefix(".") && !Self.mainModules.contains(name)
     }
-    _ = try read(&unread, namedIn: [CheckProgram.mainFile, CheckProgram.providedFile])
-    privatePaths.formUnion(try read(&unread, namedIn: [CheckProgram.privateFile]))
+    for path in modules where !Self.isDraft(path) { try readModule(at: path) }
+    for path in try paths(in: Self.dataFolder) { try readData(at: path) }
+    for path in try paths(in: Self.privateFolder) {
+      let isModule = path.hasSuffix(Self.moduleSuffix) && path.parentPath == Self.privateFolder
+      if isModule { try readModule(at: path) } else { try readData(at: path) }
+    }
   }
 
-  /// Returns the paths that it has read.
-  private mutating func read(_ unread: inout [String], namedIn files: [String]) throws -> [String] {
-    let code = files.compactMap { sources[$0] }.joined(separator: "\n")
-    let named = unread.filter { CheckProgram.code(code, names: $0) }
-    guard !named.isEmpty else { return [] }
-    unread.removeAll(where: named.contains)
-    let modules = named.filter { $0.hasSuffix(Self.moduleSuffix) }
-    for name in modules {
-      sources[name] = try DecodedText.withUnixLineEnds(of: url.appendingPathComponent(name))
+  private func paths(in folder: String) throws -> [String] {
+    try SourceFiles.all(in: url.appendingPathComponent(folder)).map { folder + "/" + $0 }.filter {
+      !Self.isDraft($0) && !Self.isEditorBackup($0)
     }
-    let paths = try named.filter { !modules.contains($0) }.flatMap(dataPaths)
-    for path in paths { try readData(at: path) }
-    return try modules + paths + read(&unread, namedIn: modules)
   }
 
-  private func dataPaths(of name: String) throws -> [String] {
-    let entry = url.appendingPathComponent(name)
-    guard (try? FileStatus(atPath: entry.path))?.isFolder == true else { return [name] }
-    return name == Self.dataFolder ? try SourceFiles.all(in: entry).map { name + "/" + $0 } : []
+  private mutating func readModule(at path: String) throws {
+    sources[path] = try DecodedText.withUnixLineEnds(of: url.appendingPathComponent(path))
   }
 
   private mutating func readData(at path: String) throws {
-    let file = url.appendingPathComponent(path).resolvingSymlinksInPath()
-    let status = try FileStatus(atPath: file.path)
-    guard status.isRegularFile else { return }
-    guard dataFiles.values.map(\.contents.count).reduce(status.size, +) <= Self.maxDataBytes else {
-      let shownPath = url.appendingPathComponent(path).path.pathFromCurrentFolder
+    let file = url.appendingPathComponent(path)
+    let size = try FileStatus(atPath: file.path).size
+    guard dataFiles.values.map(\.contents.count).reduce(size, +) <= Self.maxDataBytes else {
       throw UsageError(
-        "\(shownPath): the data files of the checks may have at most \(Self.maxDataBytes >> 20) MiB in all")
+        "\(file.path.pathFromCurrentFolder): the data files of the checks may have at most \(Self.maxDataBytes >> 20) MiB in all"
+      )
     }
     let contents = try Data(contentsOf: file)
     dataFiles[path] = DataFile(contents: contents, digest: SHA256.hexadecimal(contents))
+  }
+
+  /// A starter is often made from the solution, which its backup then still has.
+  package static func isEditorBackup(_ path: String) -> Bool {
+    ["~", "#", ".bak", ".orig", ".rej"].contains(where: path.hasSuffix)
   }
 
   /// A folder that has the data files as they were read, and nothing else. The checks run in it.

@@ -16,7 +16,7 @@ extension ExerciseFolder {
 
   /// The same in the instructor's folder and in a student's copy, unless that copy tests something else.
   package var publicDigest: String {
-    Self.digest(of: checkFiles.filter { !privatePaths.contains($0.key) }.merging(fixedTexts) { $1 })
+    Self.digest(of: checkFiles.filter { !Self.isPrivate($0.key) }.merging(fixedTexts) { $1 })
   }
 
   private var fixedTexts: [String: String] {

@@ -34,8 +34,6 @@ package struct ExerciseFolder: Sendable, Equatable {
   package internal(set) var sources: [String: String] = [:]
   /// The checks' data files as they were read, by their paths.
   package internal(set) var dataFiles: [String: DataFile] = [:]
-  /// The paths of the private checks, and of the modules and data files that only they use.
-  package internal(set) var privatePaths: Set<String> = [CheckProgram.privateFile]
   /// The starter's source files as they were read: by the language's id, and then by their paths in a student's folder.
   package private(set) var starters: [String: [String: Data]] = [:]
   /// The files in the student's module that stay the course's, like the contract.

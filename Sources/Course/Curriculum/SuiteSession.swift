@@ -55,7 +55,8 @@ public struct SuiteSession {
 
   private func run(_ selection: [Suite.Selection]) throws -> [StageResult] {
     var results: [StageResult] = []
-    let runs = ScenarioRuns(runner: runner, week: suite.week, earlierFailures: earlierFailures)
+    let runs = ScenarioRuns(
+      runner: runner, week: suite.week, earlierFailures: earlierFailures, isQuick: isQuick)
     let early = previews ? try preview(selection, runs) : nil
     for selected in selection {
       let stage = selected.stage

@@ -42,6 +42,9 @@ public struct BuildJob {
     ".lab/build/\(suite.week)-\(configuration.rawValue)"
   }
 
+  /// The folder in `products` whose files are built instead of those with the same paths in the week's folder.
+  package static let replacementsFolder: String = "replacements"
+
   var products: URL { course.folder.appendingPathComponent(Self.products(of: suite, configuration)) }
 
   /// The paths of the student's own files in the week's folder, sorted.

@@ -82,6 +82,11 @@ extension ProgressStore {
     try rows("path, size", of: version).reduce(into: [:]) { $0[$1["path"]] = $1["size"] as Int }
   }
 
+  /// The digest of each of a version's files, by its path.
+  package func sourceDigests(of version: SourceVersion) throws -> [String: String] {
+    try rows("path, digest", of: version).reduce(into: [:]) { $0[$1["path"]] = $1["digest"] as String }
+  }
+
   /// A version's files, by their paths. Throws if one is not what was stored.
   package func sources(of version: SourceVersion) throws -> [String: Data] {
     try rows("*", of: version).reduce(into: [:]) { files, row in

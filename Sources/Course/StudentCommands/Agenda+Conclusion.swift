@@ -1,6 +1,6 @@
-import Builds
 import Curriculum
 import Localization
+import TestReports
 
 /// What the agenda says when no stage is left.
 extension Agenda {
@@ -19,14 +19,13 @@ extension Agenda {
   func doubt(aboutAll names: [String]) -> Text? {
     if lacksWork { return "The rest of your course is not installed. Install your instructor's newest lab." }
     for week in weeks where followsSettings || names.contains(week.suite.week) {
-      let digest = try? WeekBuild(week.suite, in: course).sourceDigest()
-      let changed = week.stages.filter { status in
-        status.isDone && !status.isProvided && digest.map { status.sourceDigests != [$0] } == true
-      }
+      let changed = week.stages.filter { $0.isDone && !$0.isProvided && $0.isOutdated }
       guard !changed.isEmpty else { continue }
       let ids = changed.map(\.stage.id).joined(separator: ", ")
       let text: Text =
-        "No stage is left, but your code or lab has changed since \(ids) passed. To test it again: lab test \(week.suite.week)"
+        changed.contains(where: \.hasOtherChecks)
+        ? "No stage is left, but the checks have changed since \(ids) passed. To test it again: lab test \(week.suite.week)"
+        : "No stage is left, but your code has changed since \(ids) passed. To test it again: lab test \(week.suite.week)"
       return [text, followsSettings ? nil : afterIntroduction].compactMap(\.self).joined(by: "\n")
     }
     return nil

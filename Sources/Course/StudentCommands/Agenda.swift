@@ -23,6 +23,8 @@ package struct Agenda {
     package let isStarted: Bool
     /// Nil unless the student is following its steps.
     package fileprivate(set) var position: StepPosition?
+    /// Whether earlier code has passed it.
+    var hasEverPassed: Bool = false
 
     /// Whether `lab next` leads through it.
     package var hasSteps: Bool { (try? Handout(suite, .english).steps(stage).isEmpty) == false }
@@ -31,6 +33,7 @@ package struct Agenda {
     package var invitation: Text {
       let (id, title) = (stage.id, stage.title)
       if let position { return "Next: \(id) \(title), \(position.text). Type: lab next \(id)" }
+      if hasEverPassed { return "Next: \(id) \(title), which passed on earlier code. Type: lab next \(id)" }
       let next: Text = isBonus ? "Next: \(id) \(title), a bonus." : "Next: \(id) \(title)."
       if isStarted, hasSteps { return next + " For its first step, type: lab next \(id)" }
       return isStarted
@@ -41,7 +44,7 @@ package struct Agenda {
 
   private let settings: StudentSettings
   let suites: [Suite]
-  let course: Course
+  private let course: Course
   private let now: Date
   /// The started weeks.
   let weeks: [StatusReport.Week]
@@ -61,7 +64,7 @@ package struct Agenda {
     positions = try store.stepPositions()
     places = try store.places().filter { place in started.contains { $0.week == place.week } }
     let report = try StatusReport(
-      store, suites: started, worth: settings.worth,
+      store, suites: started, present: { ResultKey(presentOf: $0, in: course) }, worth: settings.worth,
       provided: started.flatMap(course.providedStages)
     )
     (weeks, weekOfLatestRun) = (report.weeks, report.recent.first?.week)
@@ -98,7 +101,7 @@ package struct Agenda {
       week.stages.first { $0.stage.id == id }.map {
         Entry(
           suite: week.suite, stage: $0.stage, isBonus: $0.worth.isBonus, isStarted: true,
-          position: position(in: $0.stage))
+          position: position(in: $0.stage), hasEverPassed: $0.hasEverPassed)
       }
     }.first
   }
@@ -152,12 +155,15 @@ package struct Agenda {
     return kept.isEmpty ? [] : suite.stages.map(\.id).filter { !kept.contains($0) }
   }
 
-  private func status(of stage: Stage) -> StatusReport.StageStatus? {
+  /// A stage's results; nil unless its week is started.
+  package func status(of stage: Stage) -> StatusReport.StageStatus? {
     weeks.lazy.flatMap(\.stages).first { $0.stage.id == stage.id }
   }
 
   private func position(in stage: Stage) -> StepPosition? {
-    isOpen(stage) ? positions.first { $0.stage == stage.id } : nil
+    // A failure in a stage that has passed does not send the student back to its steps.
+    guard isOpen(stage), status(of: stage)?.hasEverPassed != true else { return nil }
+    return positions.first { $0.stage == stage.id }
   }
 
   private func isOpen(_ stage: Stage) -> Bool { status(of: stage)?.isDone != true }
@@ -167,7 +173,9 @@ package struct Agenda {
     let isAssigned = followsSettings && settings.schedule.course.contains { $0.week == current }
     let own = weeks.first { $0.suite.week == current && !isAssigned }.flatMap { week in
       week.next.map {
-        Entry(suite: week.suite, stage: $0, isBonus: $0.isBonus, isStarted: true, position: position(in: $0))
+        Entry(
+          suite: week.suite, stage: $0, isBonus: $0.isBonus, isStarted: true, position: position(in: $0),
+          hasEverPassed: status(of: $0)?.hasEverPassed == true)
       }
     }
     return [own].compactMap(\.self) + (followsSettings ? assignedEntries(from: current) : [])
@@ -191,7 +199,7 @@ package struct Agenda {
           let entries = suite.withPrerequisites(stage).filter(isOpen).map {
             Entry(
               suite: started ?? suite, stage: $0, isBonus: isBonus, isStarted: started != nil,
-              position: self.position(in: $0))
+              position: self.position(in: $0), hasEverPassed: status(of: $0)?.hasEverPassed == true)
           }
           let topic = settings.settings.topics?.rank(of: stage.id, preferring: current) ?? 0
           ranked.append((((isClosed ? 2 : 0) + (isBonus ? 1 : 0), due, position, topic, distance), entries))

@@ -7,8 +7,7 @@ import TerminalOutput
 /// For `lab submit --check`: runs a seed of each scenario as `lab test` does and as the grader does.
 package struct GraderTrial {
   private let seed: UInt64 = .random(in: .min ... .max)
-  private var passed: Int = 0
-  private var total: Int = 0
+  private var stageLines: [Text] = []
   /// The first scenario that passes only in `lab test`.
   private var difference: ScenarioResult?
 
@@ -21,10 +20,10 @@ package struct GraderTrial {
     let grader = SuiteRunner(program: graded, baseSeed: seed, mode: .student(isApart: true).sequential)
     let progress = ProgressLine()
     defer { progress.erase() }
-    for stage in stages {
+    for stage in stages where agrees {
+      var passed = 0
       for scenario in stage.fastScenarios where agrees {
         progress.begin(Text(verbatim: scenario.id))
-        total += 1
         let tested = tester.run(scenario, seeds: 1)
         if [.notImplemented, .hung].contains(tested.outcome) { break }
         guard tested.sample != nil else { continue }
@@ -32,16 +31,18 @@ package struct GraderTrial {
         if result.sample != nil { passed += 1 }
         if result.failingSeed != nil, result.outcome != .labError { difference = result }
       }
+      let total = stage.fastScenarios.count
+      let mark = passed == total ? Screen.paint("✔", .green) : "·"
+      stageLines.append(
+        mark + " " + "\(stage.id)  \(passed) of the \(total) scenarios tried pass as the grader runs them")
     }
   }
 
   /// What was found.
   package var lines: [Text] {
-    guard let difference else {
-      return ["\(passed) of the \(total) scenarios tried pass one seed as the grader runs it."]
-    }
+    guard let difference else { return stageLines }
     let id = difference.scenario.id
-    return [
+    return stageLines.dropLast() + [
       Screen.paint("✘", .red) + " " + "\(id) passes a seed in lab test, but not as the grader runs it:",
       Screen.harmless(difference.message ?? difference.outcome.words),
       "The grader uses the course's contract, and a new process for every boot.",

@@ -23,7 +23,7 @@ package struct StatusDocument: Encodable {
     @Explicit var outcome: Outcome?
     let points: Double
     let maxPoints, runs, workingSeconds, estimatedSeconds: Int
-    let isBonus, isDone, isOutdated, isProvided: Bool
+    let isBonus, isDone, isOutdated, hasOtherChecks, isProvided: Bool
   }
 
   private struct Total: Encodable {
@@ -99,6 +99,7 @@ package struct StatusDocument: Encodable {
       points: points(status.hundredths), maxPoints: status.worth.points, runs: status.attempts,
       workingSeconds: status.spentMilliseconds / 1_000, estimatedSeconds: status.stage.minutes * 60,
       isBonus: status.worth.isBonus, isDone: status.isDone, isOutdated: status.isOutdated,
+      hasOtherChecks: status.hasOtherChecks,
       isProvided: status.isProvided)
   }
 

@@ -14,7 +14,8 @@ public enum GradedPackage {
     let suite = suite.written(like: sources.keys)
     let layout = suite.language.layout
     let files = FileManager.default
-    let course = Course(folder: folder)
+    var course = Course(folder: folder)
+    course.replacesFixedFiles = false
     let resources = try CourseFiles.folder()
     try files.createDirectory(at: course.hidden, withIntermediateDirectories: true)
     _ = try course.refreshLabKit(from: resources)

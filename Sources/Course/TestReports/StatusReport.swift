@@ -34,7 +34,7 @@ public struct StatusReport: Sendable {
 
   public struct StageStatus: Sendable {
     public let stage: Stage
-    /// The sum of its scenarios' latest verdicts.
+    /// The sum of its scenarios' verdicts.
     public let points: Int
     /// What the stage is worth in this course.
     public let worth: StageWorth
@@ -43,13 +43,17 @@ public struct StatusReport: Sendable {
     public let attempts: Int
     /// What its scenarios' verdicts come to; nil if none has one.
     public let latest: Outcome?
-    /// Whether a verdict is about other sources than the current ones.
+    /// Whether a verdict is about other code or other checks than the present ones.
     public let isOutdated: Bool
-    /// The digests of the sources that its verdicts are about.
-    package let sourceDigests: Set<String>
+    /// Whether other checks than today's gave a verdict.
+    package let hasOtherChecks: Bool
+    /// Whether each of its scenarios has passed at some time.
+    package let hasEverPassed: Bool
     public let spentMilliseconds: Int
     /// Whether catch-up code solves it.
     public let isProvided: Bool
+    /// Whether the present code has passed all of today's checks.
+    package var passesNow: Bool { points >= stage.maxPoints && !isOutdated }
     /// Whether no work is left in it.
     public var isDone: Bool { points >= stage.maxPoints || isProvided }
   }
@@ -64,31 +68,39 @@ public struct StatusReport: Sendable {
   /// - Parameters:
   ///   - levels: what is made of all these weeks together, if it is to be told.
   ///   - worth: what stages are worth, by id, where that is not as in the suite.
-  ///   - sourceDigests: those of the current sources, by week.
+  ///   - present: gives the key of a week's present code and checks, if that is known.
   ///   - provided: the ids of the stages that catch-up code solves.
   ///   - hidden: the ids of the stages that are left out until they have been run.
   public init(
     _ store: ProgressStore, suites: [Suite], recentRuns: Int = 5, levels: [MaturityLevel] = [],
-    sourceDigests: [String: String] = [:], worth: [String: StageWorth] = [:], provided: [String] = [],
+    present: (Suite) -> ResultKey? = { _ in nil }, worth: [String: StageWorth] = [:], provided: [String] = [],
     hidden: [String] = []
   ) throws {
     weeks = try suites.map { suite in
       let progress = try store.progress(week: suite.week)
       let histories = Dictionary(grouping: try store.scenarioHistories(week: suite.week), by: \.scenario)
+      let key = histories.isEmpty ? nil : present(suite)
       let spent = try store.workingMilliseconds(
         week: suite.week, stages: suite.stages.map { ($0.id, $0.maxPoints) })
       return Week(
         suite: suite,
         stages: suite.stages.map { stage in
           let seen = progress.stages.first { $0.stage == stage.id }
-          let verdicts = stage.scenarios.compactMap { ScenarioStatus($0, histories: histories[$0.id] ?? []) }
+          let verdicts = stage.scenarios.compactMap {
+            ScenarioStatus($0, histories: histories[$0.id] ?? [], present: key)
+          }
           return StageStatus(
             stage: stage, points: verdicts.reduce(0) { $0 + $1.points },
             worth: worth[stage.id] ?? StageWorth(points: stage.maxPoints, isBonus: stage.isBonus),
             attempts: seen?.attempts ?? 0,
             latest: verdicts.isEmpty ? nil : Outcome.combined(verdicts.map(\.outcome)),
-            isOutdated: verdicts.contains { $0.sourceDigest != sourceDigests[suite.week] ?? $0.sourceDigest },
-            sourceDigests: Set(verdicts.map(\.sourceDigest)),
+            isOutdated: key != nil && verdicts.contains { $0.key != key },
+            hasOtherChecks: key != nil && verdicts.contains { $0.key.checks != key?.checks },
+            hasEverPassed: stage.scenarios.allSatisfy { scenario in
+              ScenarioStatus.all(of: scenario, in: histories[scenario.id] ?? []).contains {
+                $0.outcome == .passed
+              }
+            },
             spentMilliseconds: spent[stage.id] ?? 0, isProvided: provided.contains(stage.id))
         }.filter { $0.attempts > 0 || !hidden.contains($0.stage.id) })
     }
@@ -109,6 +121,9 @@ public struct StatusReport: Sendable {
 }
 
 extension StatusReport {
+  /// With the other lines, so many fit a small terminal.
+  private static let maxListedStages: Int = 12
+
   /// The report with only one week's stages and runs, or with all if none is named.
   package func limited(to week: String?) -> StatusReport {
     guard let week else { return self }
@@ -129,7 +144,12 @@ extension StatusReport {
   /// - Parameters:
   ///   - course: lines about the whole course, which follow the weeks.
   ///   - next: what to do next.
-  public func lines(course: [String] = [], next: Text? = nil, columns: Int = .max) -> [String] {
+  ///   - current: the week that the student works in. If there are many stages, only its stages are listed.
+  public func lines(course: [String] = [], next: Text? = nil, current: String? = nil, columns: Int = .max)
+    -> [String]
+  {
+    let isLong = weeks.flatMap(\.stages).count > Self.maxListedStages
+    func isFolded(_ week: Week) -> Bool { isLong && week.suite.week != current ?? week.suite.week }
     var lines: [Text] = []
     for week in weeks {
       let minutes = week.stages.filter(week.isNeeded).reduce(0) { $0 + $1.stage.minutes }
@@ -138,20 +158,33 @@ extension StatusReport {
       let points = Screen.points(
         hundredths: week.hundredths, of: week.maxPoints(isBonus: false),
         bonusHundredths: week.bonusHundredths, of: week.maxPoints(isBonus: true))
-      lines.append([title, points, Self.progress(Self.duration(spent), ofMinutes: minutes)].joined(by: ", "))
+      let mark = isFolded(week) && week.stages.contains(where: \.hasOtherChecks) ? " **" : ""
+      lines.append(
+        [title, points + Text(verbatim: mark), Self.progress(Self.duration(spent), ofMinutes: minutes)]
+          .joined(by: ", "))
+      if isFolded(week) { continue }
       let width = week.stages.map(\.stage.title.localized.displayColumns).max() ?? 0
       let pointsWidth = max(6, week.stages.map(Self.points(of:)).map(\.localized.displayColumns).max() ?? 0)
+      let isCompact = columns < 110
+      let stateWidth = week.stages.map { Self.state(of: $0).localized.displayColumns }.reduce(
+        isCompact ? 13 : 17, max)
       let rest = week.stages.map {
-        Self.details(of: $0, pointsColumns: pointsWidth, isCompact: columns < 110)
+        Self.details(of: $0, pointsColumns: pointsWidth, stateColumns: stateWidth, isCompact: isCompact)
       }
       let room = columns - 9 - (rest.map(\.localized.displayColumns).max() ?? 0)
       lines += zip(week.stages, rest).map {
         Self.heading(of: $0, titleColumns: min(width, max(8, room))) + $1
       }
     }
-    if weeks.contains(where: { $0.stages.contains(where: \.isOutdated) }) {
-      lines.append(
-        Screen.paint("* Your code or lab has changed since then. lab test runs it again.", .grey))
+    let listed = weeks.filter { !isFolded($0) }.flatMap(\.stages)
+    if listed.contains(where: { $0.isOutdated && !$0.hasOtherChecks }) {
+      lines.append(Screen.paint("* A result of earlier code. To test your present code: lab test", .grey))
+    }
+    if weeks.flatMap(\.stages).contains(where: \.hasOtherChecks) {
+      lines.append(Screen.paint("** A result of earlier checks. To run today's: lab test", .grey))
+    }
+    if let folded = weeks.first(where: isFolded) {
+      lines.append(Screen.paint("To see another week's stages: lab status \(folded.suite.week)", .grey))
     }
     if weeks.contains(where: { $0.stages.contains(where: \.isProvided) }) {
       lines.append(
@@ -205,7 +238,7 @@ extension StatusReport {
     return "  \(mark) \(Screen.pad(verbatim: status.stage.id, 3)) \(title) "
   }
 
-  private static func details(of status: StageStatus, pointsColumns: Int, isCompact: Bool) -> Text {
+  private static func state(of status: StageStatus) -> Text {
     let isDone = status.points == status.stage.maxPoints
     let state: Text =
       switch status.latest {
@@ -214,11 +247,18 @@ extension StatusReport {
       case .passed: isDone ? "passed" : "partly passed"
       case let outcome?: outcome.words
       }
+    if status.hasOtherChecks { return state + " **" }
+    return status.isOutdated ? state + " *" : state
+  }
+
+  private static func details(of status: StageStatus, pointsColumns: Int, stateColumns: Int, isCompact: Bool)
+    -> Text
+  {
     let attempts: Text =
       status.attempts == 0 ? "" : status.attempts == 1 ? "1 run" : "\(status.attempts) runs"
     let spent = status.spentMilliseconds == 0 ? "–" : duration(status.spentMilliseconds)
     return
-      "\(Screen.pad(points(of: status), pointsColumns)) \(Screen.pad(state + (status.isOutdated ? " *" : ""), isCompact ? 13 : 17)) "
+      "\(Screen.pad(points(of: status), pointsColumns)) \(Screen.pad(state(of: status), stateColumns)) "
       + "\(Screen.pad(attempts, isCompact ? 7 : 9)) \(progress(spent, ofMinutes: status.stage.minutes))"
   }
 
@@ -235,7 +275,8 @@ extension StatusReport {
   }
 
   private static func progress(_ spent: Text, ofMinutes minutes: Int) -> Text {
-    minutes < 60 ? "\(spent) of about \(minutes) min" : "\(spent) of about \((minutes + 29) / 60) h"
+    minutes < 120 && minutes != 60
+      ? "\(spent) of about \(minutes) min" : "\(spent) of about \((minutes + 29) / 60) h"
   }
 
   private static func duration(_ milliseconds: Int) -> Text {

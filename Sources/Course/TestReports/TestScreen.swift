@@ -98,16 +98,13 @@ public struct TestScreen: Sendable {
     return "  \(mark) \(label) \(title) " + paint(end, .grey)
   }
 
-  /// A failure's sentence, as soon as it is known. It is progress, because the failure's screen follows.
+  /// Names a failure as soon as it is known. Its details wait for the screen, which describes the shrunk run.
   public func announce(_ failure: ScenarioResult) {
     guard !isSilent else { return }
     progress.erase()
-    let message = Screen.harmless(failure.message ?? failure.outcome.words).mappingValues(sources.locating)
-    // A traceback follows on further lines.
-    let sentence = Text(verbatim: message.localized.prefix { !$0.isNewline })
+    let rule = Screen.harmless(failure.requirement?.title ?? failure.outcomeText)
     let lines = StoryLine.wrapped(
-      "First failure, in \(failure.scenario.id): \(sentence)", columns: Screen.storyColumns(on: .error),
-      atMost: 4)
+      "A failure in \(failure.scenario.id): \(rule)", columns: Screen.storyColumns(on: .error), atMost: 2)
     Screen.say(lines, on: .error)
   }
 
@@ -179,7 +176,8 @@ public struct TestScreen: Sendable {
   public func show(buildErrors errors: [String]) {
     say(paint("did not build", .red))
     for error in errors {
-      Screen.say(Text(verbatim: sources.locating(in: Screen.harmless(error))), on: stream)
+      let quoted = sources.quoting(in: Screen.harmless(error), columns: Screen.storyColumns(on: stream))
+      Screen.say(Text(verbatim: sources.locating(in: quoted)), on: stream)
     }
   }
 

@@ -121,6 +121,9 @@ package struct Verifier: Sendable {
   }
 }
 
+/// No check failed, but an exercise was not shown to be sound. The reasons have been printed.
+package struct VerificationUndecided: Error {}
+
 /// A check did not pass, and has printed why.
 package struct VerificationFailure: Error {
   /// Creates the error.

@@ -10,7 +10,8 @@ extension RunFacts {
     result: SuiteRunner.SeedResult
   ) {
     self.init(
-      week: suite.week, descriptions: suite.descriptions, scenario: scenario, seed: seed,
+      week: suite.week, descriptions: suite.descriptions.written(in: suite.language.id), scenario: scenario,
+      seed: seed,
       alterations: alterations,
       result: result)
     propertyId = result.violation.map { PropertyNames.of(week: suite.week).id(of: $0.property) }

@@ -25,6 +25,8 @@ struct EffectList {
   var isEmpty: Bool { effects.isEmpty }
   /// The student's line behind the main effect.
   var place: String? { main?.place ?? event.place }
+  /// The same with its module, such as "Raft/Raft.swift:31".
+  var source: String? { main.flatMap { $0.place == nil ? nil : $0.origin ?? $0.callers?.first ?? $0.source } }
   var outputs: [Text] { effects.filter { $0.kind == .output }.map(\.words) }
   var reply: Text? { main.flatMap { $0.kind == .reply ? text(ofReply: $0) : nil } }
 

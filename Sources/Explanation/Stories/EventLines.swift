@@ -49,8 +49,10 @@ package struct EventLines {
     if hasEndedProgram { end = " ✘" }
     if isMarked { end += " ◀" }
     let colour: Screen.Colour? = event.runsHandler || event.kind == .continued ? nil : .yellow
+    // The reason for ignoring a message is in its contents.
+    let headlineRows = max(event.id == picture.violation.ignored ? 2 : 1, detail.rawValue)
     var lines = headline(
-      of: event, end: end, atMost: max(1, detail.rawValue), hasEndedProgram || isMarked ? .red : colour)
+      of: event, end: end, atMost: headlineRows, hasEndedProgram || isMarked ? .red : colour)
     let headlineEnd = lines.count - 1
     if detail == .brief, end == "", event.runsHandler { addChange(of: event, to: &lines[headlineEnd]) }
     if detail != .brief {
@@ -192,9 +194,12 @@ package struct EventLines {
     // This tells a value that was not persisted from one that was not loaded.
     let disk = picture.contents(of: event.node, after: event.id - 1).disk
     let values = disk.text(columns: room(inLines: count) - 16, preferring: picture.mentionsSubject)
-    return lines(changes)
-      + indented(
-        disk.children.isEmpty ? "the disk is empty" : "on the disk: " + Text(verbatim: values), atMost: count,
-        .grey)
+    guard !disk.children.isEmpty else {
+      return lines(changes) + indented("the disk is empty", atMost: count, .grey)
+    }
+    // A key that was never written is not a clue, unless the restart has lost something.
+    let missingKeys = changes.isEmpty ? nil : event.missingKeys
+    return lines(changes) + indented("on the disk: " + Text(verbatim: values), atMost: count, .grey)
+      + (missingKeys.map { indented("start looked in vain for \($0)", atMost: 1, .grey) } ?? [])
   }
 }

@@ -3,12 +3,14 @@ import TerminalOutput
 
 /// The footer of a failure screen: what to type next.
 extension FailureStory {
-  var commands: [StoryLine] {
-    guard outcome != .notImplemented else { return [] }
+  /// - Parameter shown: The events on the screen.
+  func commands(about shown: Set<Int>) -> [StoryLine] {
     var lines: [StoryLine] = []
     if let again { lines.append(StoryLine("again:  \(again)")) }
     let replay = failure.map { ReplayCommands(failure: $0, isWhole: isWhole) }
-    if outcome != .nonDeterministic, let picture, let question = replay?.firstQuestion(about: picture) {
+    if outcome != .nonDeterministic, let picture,
+      let question = replay?.firstQuestion(about: picture, preferring: shown)
+    {
       lines.append(StoryLine(question))
     }
     if let replay, again == nil { lines += otherViews(replay) }

@@ -15,6 +15,15 @@ extension FailureStory {
     let finding: Text = broken.rule.english.isEmpty ? broken.seen : "\(broken.seen) \(broken.rule)"
     return StoryLine.wrapped(
       Text(verbatim: "@\(event + 1) ◀ ") + finding, columns: columns, indent: "  ", atMost: 4, .red)
+      + code(ofMarked: event, columns: columns)
+  }
+
+  /// The line behind the marked step. A program that records its lines shows them with `--at`.
+  private func code(ofMarked event: Int, columns: Int) -> [StoryLine] {
+    guard let picture, picture.statements == nil,
+      let source = EffectList(of: picture.events[event], in: picture).source
+    else { return [] }
+    return [sources.row(at: source, columns: columns)].compactMap(\.self)
   }
 
   /// What a run said that broke no requirement, and the values on the line that raised an exception.
@@ -34,8 +43,10 @@ extension FailureStory {
         "With its «values»: " + CodeListing.text(of: row, statement), columns: columns, indent: "    ",
         atMost: 4, .bold)
     }
+    let text =
+      outcome.isEndOfProgram ? sources.quoting(in: message.localized, columns: columns) : message.localized
     return ReportLines.lines(
-      of: sources.locating(in: message.localized), afterCalls: values, columns: columns, atMost: limit)
+      of: sources.locating(in: text), afterCalls: values, columns: columns, atMost: limit)
   }
 
   func verdict(columns: Int) -> [StoryLine] {

@@ -48,6 +48,8 @@ public struct FailureStory: Sendable {
   public var maxLines: Int = FailureStory.mostLines
   /// How many of them it takes only for events that a check cites, or to show a run whole. At least 1.
   package var spareLines: Int = 6
+  /// Whether the clients' last requests and their replies come before other events, as in a visible test.
+  package var showsRequests: Bool = false
   /// Makes the paths of source files work from the current folder.
   public var sources = SourceLocator()
   /// Whether the outcome `labError` comes from an exercise's own files.
@@ -73,14 +75,16 @@ public struct FailureStory: Sendable {
 
   /// The screen, and the events of the picture that it shows.
   package func layout(columns: Int) -> (lines: [StoryLine], events: Set<Int>) {
-    let foot = verdict(columns: columns) + markedStep(columns: columns) + commands
-    guard outcome != .notImplemented else { return (foot, []) }
+    let verdict = verdict(columns: columns) + markedStep(columns: columns)
+    guard outcome != .notImplemented else { return (verdict, []) }
+    let footCount = verdict.count + commands(about: []).count
     let headCount = introduction(columns: columns, skipsEvents: picture != nil).count
     let room = max(
-      spareLines + 1, (isReplayed ? Self.maxReplayedLines : maxLines) - headCount - foot.count - 1)
+      spareLines + 1, (isReplayed ? Self.maxReplayedLines : maxLines) - headCount - footCount - 1)
     let (body, timeline) = body(columns: columns, atMost: room)
     let head = introduction(columns: columns, skipsEvents: timeline?.skipsEvents == true)
-    return (head + body + (body.isEmpty ? [] : [StoryLine()]) + foot, timeline?.events ?? [])
+    let shown = timeline?.events ?? []
+    return (head + body + (body.isEmpty ? [] : [StoryLine()]) + verdict + commands(about: shown), shown)
   }
 
   // MARK: What led there
@@ -97,9 +101,11 @@ public struct FailureStory: Sendable {
       last?.state(columns: columns, atMost: limit)
         ?? FinalState(picture: picture, columns: columns, isLong: isReplayed).lines(atMost: limit)
     }
+    let requests = showsRequests ? Timeline.requests(in: picture) : []
     let usual = state(atMost: (limit - spareLines) * 4 / 9)
     let timeline = Timeline(
-      picture, last?.priorities ?? Timeline.priorities(of: picture, isLong: isReplayed), columns: columns,
+      picture, last?.priorities ?? requests + Timeline.priorities(of: picture, isLong: isReplayed),
+      columns: columns,
       room: Timeline.Room(usual: limit - spareLines - usual.count, spare: spareLines, state: usual.count))
     let room = limit - timeline.lines.count
     return (timeline.lines + (usual.count <= room ? usual : state(atMost: room)), timeline)

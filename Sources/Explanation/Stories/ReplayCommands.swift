@@ -19,7 +19,7 @@ package struct ReplayCommands: Sendable {
   func field(_ query: FieldQuery) -> String { "\(start) --field \(query.text)" }
 
   /// A footer's row: the history of the data that the failure is about, or else the handler that the screen points at.
-  func firstQuestion(about picture: RunPicture) -> Text? {
+  func firstQuestion(about picture: RunPicture, preferring shown: Set<Int>) -> Text? {
     let isMarked = picture.violation.wrongStep != nil || picture.violation.timerStop != nil
     if !isMarked, let query = picture.facts.blamedNodes?.first.flatMap(picture.subjectField) {
       return "field:  \(field(query))"
@@ -27,11 +27,11 @@ package struct ReplayCommands: Sendable {
     // Nothing happens when a deadline passes, so the question is what the stuck nodes did last.
     let citesNothing = picture.violation.failingEvent == nil && picture.facts.witnesses.isEmpty
     let isStuck = picture.facts.kind == .progress || picture.facts.kind == .safety && citesNothing
-    let lastAction = !isMarked && isStuck ? Self.lastAction(in: picture) : nil
-    let candidates = [lastAction].compactMap(\.self) + picture.requiredEvents + (picture.ranking ?? [])
-    let event = candidates.map { picture.events[$0] }.first {
-      $0.runsHandler && picture.isHandledByStudent($0)
-    }
+    let lastAction = isStuck ? Self.lastAction(in: picture) : nil
+    let suspect = isMarked ? nil : picture.violation.removal ?? lastAction
+    let handlers = ([suspect].compactMap(\.self) + picture.requiredEvents + (picture.ranking ?? []))
+      .map { picture.events[$0] }.filter { $0.runsHandler && picture.isHandledByStudent($0) }
+    let event = handlers.first { $0.id == suspect || shown.contains($0.id) } ?? handlers.first
     return event.map { "look:   \(at($0.number))" }
   }
 
@@ -41,6 +41,6 @@ package struct ReplayCommands: Sendable {
     let change = events.last {
       !$0.changes.isEmpty && picture.endMicroseconds - $0.timeMicroseconds < recentMicroseconds
     }
-    return (change ?? events.last { !$0.sends.isEmpty })?.id
+    return change?.id ?? picture.violation.ignored ?? events.last { !$0.sends.isEmpty }?.id
   }
 }

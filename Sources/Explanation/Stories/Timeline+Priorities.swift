@@ -1,6 +1,17 @@
 import Diagnosis
 
 extension Timeline {
+  private static let maxRequests: Int = 6
+
+  /// The marked step, and then the last requests with their replies.
+  static func requests(in picture: RunPicture) -> Priorities {
+    let marked = [picture.violation.wrongStep].compactMap(\.self)
+    let events = picture.operations.suffix(maxRequests).reversed().flatMap {
+      $0.requests.prefix(1) + $0.replies.suffix(1)
+    }
+    return [(marked[...], .usual), (events[...], .brief)]
+  }
+
   /// What a broken requirement's screen shows as long as there is room.
   static func priorities(of picture: RunPicture, isLong: Bool) -> Priorities {
     let cited = picture.requiredEvents.filter { picture.events[$0].kind != .crash }.prefix(20)

@@ -19,12 +19,15 @@ extension ClassGrades {
       if due > now {
         return ["\(stages): the deadline is \(time(due))."]
       }
-      guard let stop = schedule.hardStop(of: assignment) else {
-        return ["\(stages): there is no hard_stop, so late work still counts."]
+      let stop = schedule.hardStop(of: assignment)
+      var warnings: [Text] = []
+      if let stop {
+        if stop > now { warnings.append("\(stages): late work counts until \(time(stop)).") }
+      } else {
+        warnings.append("\(stages): there is no hard_stop, so late work still counts.")
       }
-      var warnings: [Text] = stop > now ? ["\(stages): late work counts until \(time(stop))."] : []
       for row in rows {
-        guard let own = row.grade(in: assignment).lastMoment, own > max(now, stop) else { continue }
+        guard let own = row.grade(in: assignment).lastMoment, own > max(now, stop ?? due) else { continue }
         warnings.append(
           "\(stages): \(Screen.harmless(row.student.id)) has an extension, and can submit until \(time(own))."
         )
@@ -36,11 +39,13 @@ extension ClassGrades {
   /// Checks that the solution of some stages may be handed out, and returns the warnings to print.
   ///
   /// - Parameter isEarly: Whether the instructor wants it handed out before a deadline.
-  /// - Throws: A `UsageError` if one of the stages is not due yet.
+  /// - Throws: A `UsageError` if one of the stages is not due yet, for the class or for a student with an extension.
   package func checkHandOut(of stageIDs: [String], isEarly: Bool) throws(UsageError) -> [Text] {
     let warnings = openDeadlineWarnings(for: stageIDs)
-    let isBeforeDeadline = schedule.assignments.contains {
-      $0.stages.contains(where: stageIDs.contains) && $0.rules.due ?? .distantPast > now
+    let isBeforeDeadline = schedule.assignments.contains { assignment in
+      let dueDates = [assignment.rules.due] + rows.map { $0.grade(in: assignment).dueDate }
+      return assignment.stages.contains(where: stageIDs.contains)
+        && dueDates.contains { $0 ?? .distantPast > now }
     }
     guard isBeforeDeadline else { return warnings }
     guard isEarly else {

@@ -139,6 +139,7 @@ public struct GradescopeAutograder {
     trap 'rm -rf "$work"' EXIT
     cp -R source/class/* "$work"
     chmod -R u+rwX,go= "$work"
+    export XDG_STATE_HOME=$work/state
     mkdir -p "$work/submissions" results
     cp -R submission "$work/submissions/student"
     # Gradescope knows the student and the assignment, whatever the archive says.
@@ -148,7 +149,7 @@ public struct GradescopeAutograder {
     stop=$((minutes * 60 - 45))
     grade() {
       timeout --signal=KILL "$1" "$lab" grade "$work/submissions" \(item.scope.option) --gradebook "$work/gradebook.sqlite" \\
-        --jobs 1 "${@:2}"
+        --trust --jobs 1 "${@:2}"
     }
     status=0
     options=()

@@ -1,5 +1,6 @@
 import Foundation
 import GRDB
+import SQLiteSupport
 
 /// Why the gradebook cannot do what was asked. Nothing was changed in any of these cases.
 public enum GradebookError: Error, Sendable, Equatable, CustomStringConvertible {
@@ -50,19 +51,9 @@ public enum GradebookError: Error, Sendable, Equatable, CustomStringConvertible 
     case .SQLITE_CORRUPT, .SQLITE_NOTADB: self = .damaged(file: file)
     case .SQLITE_READONLY, .SQLITE_PERM: self = .readOnly(file: file)
     case .SQLITE_BUSY, .SQLITE_LOCKED: self = .busy(file: file)
-    // A write that the system refused is, on a disk or under a limit that is full, told as an input or output error.
-    case .SQLITE_FULL: self = .full(file: file)
-    case .SQLITE_IOERR where error.extendedResultCode == .SQLITE_IOERR_WRITE:
-      self = .full(file: file)
-    case .SQLITE_IOERR where Self.isDiskFull(at: file), .SQLITE_CANTOPEN where Self.isDiskFull(at: file):
-      self = .full(file: file)
+    case _ where error.isOfFullDisk(at: file): self = .full(file: file)
     default: self = .unreachable(file: file, reason: error.message ?? "\(error.resultCode)")
     }
   }
 
-  private static func isDiskFull(at file: String) -> Bool {
-    let folder = URL(fileURLWithPath: file).deletingLastPathComponent().path
-    let free = (try? FileManager.default.attributesOfFileSystem(forPath: folder))?[.systemFreeSize] as? UInt64
-    return free.map { $0 < 1 << 16 } ?? false
-  }
 }

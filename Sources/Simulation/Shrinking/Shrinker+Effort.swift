@@ -40,13 +40,13 @@ extension Shrinker {
     /// Other seeds are not tried for a run of so many events. Most of them fit the screen, and the student is waiting.
     var eventsOfShortRun: Int { events > Self.standard.events ? 12 : 30 }
 
-    /// How many events a run counts as. A program that ends has to be started again, and a hang takes time to detect.
+    /// How many events a run counts as. A program that ends has to be started again.
     package static func work(of result: SuiteRunner.SeedResult) -> Int {
       let events =
         eventsPerStart + eventsPerAdvance * result.advances + max(result.calls, result.eventsSeen)
         + result.extraWork
       guard result.outcome.isEndOfProgram else { return events }
-      return events + (result.outcome == .hung ? eventsPerSecond / 5 : eventsPerSecond / 20)
+      return events + eventsPerSecond / 20
     }
   }
 }

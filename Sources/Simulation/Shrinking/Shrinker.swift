@@ -1,7 +1,7 @@
 import Platform
 import Runner
 
-/// Looks for a shorter run that breaks the same property as a failing one, or that traps or hangs like it.
+/// Looks for a shorter run that breaks the same property as a failing one, or that traps like it.
 ///
 /// Every try is a run, so what it finds does fail. What broke decides what may be left out: a property that must always
 /// hold is broken in any run, but one that a scenario requires after certain faults is broken only in a run that has them.

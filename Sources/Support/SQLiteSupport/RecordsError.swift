@@ -7,6 +7,7 @@ public enum RecordsError: Error, Sendable, Equatable, TextConvertible {
   case readOnly(file: String)
   case newer(file: String)
   case busy(file: String)
+  case full(file: String)
   case unreachable(file: String, reason: String)
 
   /// What is wrong, and what to do.
@@ -23,6 +24,8 @@ public enum RecordsError: Error, Sendable, Equatable, TextConvertible {
       "the records in \(file) were created by a newer lab and were left unchanged. Install the newer lab."
     case .busy(let file):
       "the records in \(file) are locked by another program. Close that program, or try again."
+    case .full(let file):
+      "there is not enough disk space to write the records in \(file). Nothing is lost. Free some space, and try again."
     case .unreachable(let file, let reason):
       "the records in \(file) cannot be opened: \(reason)"
     }
@@ -33,6 +36,7 @@ public enum RecordsError: Error, Sendable, Equatable, TextConvertible {
     case .SQLITE_CORRUPT, .SQLITE_NOTADB: self = .damaged(file: file)
     case .SQLITE_READONLY, .SQLITE_PERM: self = .readOnly(file: file)
     case .SQLITE_BUSY, .SQLITE_LOCKED: self = .busy(file: file)
+    case _ where error.isOfFullDisk(at: file): self = .full(file: file)
     default: self = .unreachable(file: file, reason: error.message ?? "\(error.resultCode)")
     }
   }

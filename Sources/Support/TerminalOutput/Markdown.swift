@@ -84,8 +84,9 @@ public struct Markdown {
     for word in words {
       let limit = max(20, result.isEmpty ? width : width - hanging)
       if !line.isEmpty, Self.columns(of: line) + 1 + word.columns > limit {
-        result.append(line)
-        line = []
+        let movesNumber = line.count > 1 && word.plain.isUnit(after: line[line.count - 1].plain)
+        result.append(line.dropLast(movesNumber ? 1 : 0))
+        line = line.suffix(movesNumber ? 1 : 0)
       }
       line.append(word)
     }

@@ -31,7 +31,7 @@ public struct StoryLine: Sendable, Hashable {
     var lines: [String] = []
     var line = String(text.prefix { $0 == " " })
     var isFresh = true
-    for word in text.split(omittingEmptySubsequences: false, whereSeparator: { $0 == " " || $0 == "\n" }) {
+    for word in text.unbreakableWords {
       if word.isEmpty {
         // Two spaces in the middle of a line remain two.
         if !isFresh { line += " " }

@@ -17,7 +17,7 @@ extension String {
       }
       var folded = ""
       var used = 0
-      for word in line.split(separator: " ", omittingEmptySubsequences: false) {
+      for word in line.unbreakableWords {
         let width = word.visibleColumns
         if used > 0, width > 0, used + width > limit {
           folded = folded.trimmedAtEnd + "\n"
@@ -36,8 +36,8 @@ extension String {
   }
 }
 
-extension Substring {
-  fileprivate var visibleColumns: Int { String(replacing(/\e\[\d+m/, with: "")).displayColumns }
+extension StringProtocol where SubSequence == Substring {
+  fileprivate var visibleColumns: Int { String(self[...].replacing(/\e\[\d+m/, with: "")).displayColumns }
 }
 
 extension Screen {

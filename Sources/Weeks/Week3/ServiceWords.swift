@@ -187,7 +187,7 @@ enum ServiceWords {
     case .conflict: "conflict"
     case .cancelled: "cancelled"
     case .noSuchOrder: "no such order"
-    case .orders(let orders): "\(orders.count) orders"
+    case .orders(let orders): orders.count == 1 ? "1 order" : "\(orders.count) orders"
     }
   }
 }

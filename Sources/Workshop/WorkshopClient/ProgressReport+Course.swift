@@ -22,9 +22,9 @@ extension ProgressReport {
     var problem = Problem(latestOf: runs)
     var failing = suites.flatMap(\.stages).first { $0.scenarios.contains { $0.id == problem?.scenario } }
     // A run of a whole week also reaches stages whose turn has not come.
-    if problem?.outcome == Outcome.notImplemented.rawValue, failing?.id != next?.id {
-      (problem, failing) = (nil, nil)
-    }
+    let isAhead = problem?.outcome == Outcome.notImplemented.rawValue && failing?.id != next?.id
+    let isUndone = failing.flatMap(agenda.status)?.passesNow == true
+    if isAhead || isUndone { (problem, failing) = (nil, nil) }
 
     self.init(stage: (failing ?? next)?.id)
     self.problem = problem

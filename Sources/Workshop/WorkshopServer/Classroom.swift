@@ -106,8 +106,11 @@ final class Classroom: Sendable {
         new.open.gradebook, suites: suites, warns: false, brokenExercises: Set(problems.keys))
     }
     warnings.attempt(.exercises, "That exercise is graded once this is fixed. Other work continues.") {
-      let lines = problems.values.sorted() + [new.open.skippedWorkWarning].compactMap(\.self)
-      if !problems.isEmpty { throw LabError(lines.joined(separator: "\n")) }
+      // One that is not trusted loads from its manifest, and cannot run either.
+      let listed = suites.compactMap(\.exercise).filter { new.settings.weeks[$0.name] != nil }
+      let reasons = Set(problems.values).union(listed.compactMap(\.problem?.english))
+      let lines = reasons.sorted() + [new.open.skippedWorkWarning].compactMap(\.self)
+      if !reasons.isEmpty { throw LabError(lines.joined(separator: "\n")) }
     }
     new.version = ClassVersion(of: new.open)
     if new.version != state.version { warnings.removeThoseAboutChecks() }

@@ -22,8 +22,7 @@ struct DiagnoseCommand: ParsableCommand {
       lab diagnose ada.zip --week week1    an ungraded submission (runs it first)
 
       Compares which scenarios fail, and how, with the course's mutants: copies of the solution with one \
-      deliberate bug each. It never changes points. Needs an instructor's installation, or a checkout of \
-      the course's repository.
+      deliberate bug each. It never changes points. Needs an instructor's installation.
       """)
 
   @Argument(help: "A student, or a folder or archive.") var submission: String

@@ -47,6 +47,8 @@ struct GradeCommand: ParsableCommand {
   @Option(help: ArgumentHelp("The gradebook file. It is created if it does not exist.", valueName: "file"))
   var gradebook = OpenGradebook.usualFile
   @Flag(help: "Print all results as one JSON document.") var json = false
+  @Flag(help: "Run the checks of the exercises beside the gradebook, with your permissions, from now on.")
+  var trust: Bool = false
   /// For Gradescope's autograder, whose gradebook is temporary.
   @Flag(help: .private) var partial: Bool = false
   @OptionGroup(title: "Students and times") var intake: GradeIntakeOptions
@@ -95,8 +97,8 @@ struct GradeCommand: ParsableCommand {
     guard (week == nil) != (assignment == nil) else {
       throw ValidationError("Name what to grade, with either --week or --assignment")
     }
-    try refuseSubmittedExercises()
     Lab.useExercises(beside: gradebook)
+    if trust { try Lab.trustExercises { try $0.trustAllExercises() } }
     _ = try week.map(Lab.suite)
     for path in paths where !FileManager.default.fileExists(atPath: path) {
       throw UsageError(
@@ -115,17 +117,6 @@ struct GradeCommand: ParsableCommand {
       case .cancelled: throw ExitCodes.resumable
       }
     }
-  }
-
-  /// An exercise's checks run outside the sandbox, so they must not come from a student.
-  private func refuseSubmittedExercises() throws {
-    let folder = gradebook.absolutePath.parentPath
-    guard !ClassFolder(URL(fileURLWithPath: folder)).exercises.isEmpty,
-      let path = paths.first(where: { (folder + "/").hasPrefix((FileSystem.realPath($0) ?? $0) + "/") })
-    else { return }
-    throw UsageError(
-      "\"\(path)\" contains the gradebook's folder, so its exercises may be a student's. Keep the submissions in a folder of their own"
-    )
   }
 
   private func perform(_ options: GradingOptions) throws {

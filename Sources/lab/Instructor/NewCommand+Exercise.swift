@@ -7,8 +7,7 @@ import TerminalOutput
 
 extension NewCommand {
   func writeExercise(named name: String) throws {
-    let around = ClassFolder(around: Lab.currentFolder)
-    let folder = around ?? ClassFolder(Lab.currentFolder)
+    let folder = ClassFolder(around: Lab.currentFolder) ?? ClassFolder(Lab.currentFolder)
     let others = Lab.suites.filter { $0.week != name || $0.exercise?.isInstalled != true }
     let replacesBuiltIn = others.count < Lab.suites.count
     let suite = try ExerciseTemplate.write(
@@ -18,7 +17,6 @@ extension NewCommand {
     if replacesBuiltIn {
       Screen.warn(Text(verbatim: "in this class, it replaces the built-in exercise \(name)"))
     }
-    if around?.mayBeSubmission != true { try? folder.trust() }
     Screen.say(
       verbatim: """
         Wrote \(suite.folder.pathFromCurrentFolder)/, a small exercise that works.

@@ -8,7 +8,6 @@ import Platform
 import Projects
 import Settings
 import TerminalOutput
-import Verification
 
 /// The forms in which `lab` itself is handed out.
 extension PackageCommand {
@@ -73,7 +72,7 @@ extension PackageCommand {
     if trees.count == 1 {
       Screen.say("The other processor emulates it. To avoid that, add its archive with --binaries.")
     }
-    reportSettings(settings)
+    try reportSettings(settings)
     for name in kept {
       Screen.warn("Your \(name) differs, and was kept. To finish, replace it with \(name).new.")
     }
@@ -82,10 +81,9 @@ extension PackageCommand {
   private func studentTree(with settings: CourseSettings?) throws -> InstallTree {
     var tree = try release.tree(listing: StudentListing.self)
     tree.additions[SettingsFile.name] = settings?.publicText
-    let exercises = handedOutSuites(under: settings).compactMap(\.exercise)
-    for warning in try checkedSecrets(of: exercises).compactMap(\.unknownFilesWarning) {
-      Screen.warn(warning)
-    }
+    let suites = handedOutSuites(under: settings)
+    try requireReady(suites, under: settings ?? CourseSettings())
+    let exercises = suites.compactMap(\.exercise)
     tree.addFiles = { courseFiles in
       // An installed exercise that one of the class replaces must not return.
       try FileManager.default.makeEmptyFolder(

@@ -39,13 +39,15 @@ extension PackageCommand {
       joinURL: shared.joinUrl ?? ServerClass.defaultJoinURL, language: language.rawValue,
       weeks: weeks.map { ServerClass.Week($0.week, programmingLanguage: $0.language.id) },
       participants: participants.map { ServerClass.Participant(id: $0.id, code: $0.code) })
-    try packing(path) { try folder.write(serverClass, archive: archive(with: course)) }
+    let archive = try archive(with: course)
+    try packing(path) { try folder.write(serverClass, archive: archive) }
 
     let count = participants.count == 1 ? "1 participant" : "\(participants.count) participants"
     Screen.say("Wrote \(path), for \(count). It contains their join codes, so keep it private.")
     let started = weeks.map { "\($0.week) in \($0.language.name)" }.joined(separator: " and ")
     Screen.say("Each course folder starts with \(started).")
     if course == nil { Screen.say("There is no \(settingsPath) here, so students will see no due dates.") }
+    try reportExercises(under: course)
     let script = (path as NSString).appendingPathComponent("setup")
     Screen.say("Copy the folder to a Debian 13 machine, and run there: sudo \(script.asShellWord)")
   }

@@ -8,7 +8,6 @@ import Languages
 import Platform
 import Settings
 import TerminalOutput
-import Verification
 
 struct PackageCommand: ParsableCommand {
   static let configuration: CommandConfiguration = CommandConfiguration(
@@ -82,40 +81,16 @@ struct PackageCommand: ParsableCommand {
     let course = try readSettings()
     if printSettings, let course { return try Screen.write(course.publicText, to: .output) }
     if wheel { try writeWheel(with: course) } else { try write(archive(with: course)) }
-    reportSettings(course)
+    try reportSettings(course)
   }
 
   /// Says whether students get the course's settings.
-  func reportSettings(_ course: CourseSettings?) {
+  func reportSettings(_ course: CourseSettings?) throws {
     Screen.say(
       course == nil
         ? "There is no \(settingsPath) here, so students will see no due dates."
         : "It has the points, due dates and late policy from \(settingsPath), for lab status.")
-    let included = handedOutSuites(under: course).map(\.week)
-    for suite in Lab.suites where suite.exercise?.isInstalled == false {
-      Screen.say(
-        included.contains(suite.week)
-          ? "It has the exercise \(suite.week), without its solution and private checks."
-          : "The exercise \(suite.week) is left out until \(settingsPath) lists it under \"\((course ?? CourseSettings()).listingKey):\"."
-      )
-    }
-  }
-
-  /// All but the class's own exercises that the settings do not list, which may be drafts.
-  func handedOutSuites(under settings: CourseSettings?) -> [Suite] {
-    Lab.suites.filter { $0.exercise?.isInstalled != false || settings?.weeks[$0.week] != nil }
-  }
-
-  /// Throws if one of the class's own exercises is broken, or would give away a secret.
-  @discardableResult
-  func checkedSecrets(of exercises: [ExerciseFolder]) throws -> [ExerciseSecrets] {
-    try exercises.filter { !$0.isInstalled }.map { exercise in
-      if let problem = exercise.problem { throw UsageError(problem) }
-      let secrets = try ExerciseSecrets(of: exercise)
-      let leaks = try secrets.leaks()
-      guard leaks.isEmpty else { throw UsageError(leaks.joined(by: "\n") + "\nNothing was written.") }
-      return secrets
-    }
+    try reportExercises(under: course)
   }
 
   private func checkOptions() throws(UsageError) {
@@ -144,7 +119,7 @@ struct PackageCommand: ParsableCommand {
     let site = try CourseSite(at: path)
     let settings = try readSettings() ?? CourseSettings()
     let units = settings.units(among: handedOutSuites(under: settings))
-    try checkedSecrets(of: units.compactMap(\.exercise))
+    try requireReady(units, under: settings)
     let suites = (programming.language.map { [$0] } ?? ProgrammingLanguages.all).flatMap { code in
       units.filter { settings.accepts($0, in: code) }.map { $0.written(in: code) }
     }

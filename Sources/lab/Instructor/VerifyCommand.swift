@@ -4,14 +4,19 @@ import Foundation
 import Intake
 import Languages
 import Platform
+import Projects
 import TerminalOutput
 import Verification
+import Weeks
 
 struct VerifyCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "verify",
     abstract: "Test the course itself: solutions must pass and mutants must be caught.",
-    discussion: "Needs an instructor's installation, or a checkout of the course's repository.")
+    discussion: """
+      Needs an instructor's installation. An exercise that you name here is trusted: its checks run with your \
+      permissions, now and in other commands. The exit code is 5 if an exercise has no errors, but warnings.
+      """)
 
   @Argument(help: "The week or exercise.") var week = "week1"
   @OptionGroup var code: LanguageOption
@@ -19,7 +24,8 @@ struct VerifyCommand: ParsableCommand {
     name: .customLong("private"),
     help: ArgumentHelp("Add the private scenarios in this file.", valueName: "file"))
   var privateScenarios: String?
-  @Flag(help: "Run this folder's exercises from now on, although it looks like a student's submission.")
+  @Flag(
+    help: "Run the checks of all exercises in this folder from now on, and not only those of the named one.")
   var trust: Bool = false
   @Flag(help: "Run each node of the solution in its own process, as lab grade does.") var apart: Bool = false
   @OptionGroup(title: "Single checks") var checks: VerifyChecks
@@ -60,7 +66,13 @@ struct VerifyCommand: ParsableCommand {
   }
 
   func run() throws {
-    Lab.trustFolder(ofExercise: week, evenIfSubmitted: trust)
+    try Lab.trustExercises { folder in
+      if trust {
+        try folder.trustAllExercises()
+      } else {
+        try folder.trustExercise(named: week, beside: Suites.all)
+      }
+    }
     var suite = try code.applied(to: Lab.suite(week))
     try suite.requireRunnable()
     if let privateScenarios {

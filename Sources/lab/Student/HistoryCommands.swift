@@ -2,6 +2,7 @@ import ArgumentParser
 import CourseFolder
 import Curriculum
 import Foundation
+import Languages
 import Platform
 import ProgressDatabase
 import Projects
@@ -27,9 +28,15 @@ struct RestoreCommand: ParsableCommand {
     discussion: """
       Every lab next and lab test stores your source files, on this computer only. This command stores them too \
       before it changes any, so you can undo it.
+
+      lab restore FILE        one file, from the last pass
+      lab restore 7 FILE      one file, from version 7
+      lab restore --starter   the files as you first got them
       """)
 
   @OptionGroup var choice: VersionArgument
+  @Argument(help: "Restore only this source file.", completion: .file()) var file: String?
+  @Flag(help: "Restore the starter's code instead of a stored version.") var starter: Bool = false
   @Flag(help: "List the recent and the passing versions instead.") var list: Bool = false
   @Flag(help: "With --list: list all versions.") var all: Bool = false
   @Option(
@@ -39,6 +46,9 @@ struct RestoreCommand: ParsableCommand {
 
   func validate() throws {
     if all, !list { throw ValidationError(translating: "--all needs --list") }
+    if starter || file != nil, list || receipt != nil {
+      throw ValidationError(translating: "--list and --receipt take no file, and no --starter")
+    }
     if receipt != nil, list || choice.version != nil {
       throw ValidationError(translating: "--receipt takes no version, and no --list")
     }
@@ -50,9 +60,38 @@ struct RestoreCommand: ParsableCommand {
     if Membership(of: course) != nil, Lab.startedSuites(in: course).isEmpty {
       Screen.note("To fetch code that you sent: lab restore --receipt NUMBER")
     }
+    var choice = choice
+    var typed = file
+    if file == nil, let word = choice.version,
+      ProgrammingLanguages.all.contains(where: { word.hasSuffix($0.layout.sourceSuffix) })
+    {
+      typed = choice.version.take()
+    }
+    let namesVersion = choice.version != nil
+    let place = typed.map { Self.place(ofFile: $0, in: course) }
+    choice.version = choice.version ?? place?.week
     let (history, version) = try choice.resolve()
     guard !list else { return try HistoryScreen(history).showVersions(all: all) }
-    try HistoryScreen(history).restore(VersionArgument.require(version, of: history.week))
+    if let week = place?.week, week != history.week {
+      throw UsageError("that file is in \(week), but that version is of \(history.week)")
+    }
+    if starter {
+      let suite = try Lab.suite(in: course, named: history.week)
+      guard suite.kind != .project else { throw UsageError("a project has no starter") }
+      return try HistoryScreen(history).restoreStarter(of: suite, only: place?.path)
+    }
+    let chosen = try namesVersion ? version : place.map { try history.version(toRestore: $0.path) } ?? version
+    try HistoryScreen(history).restore(VersionArgument.require(chosen, of: history.week), only: place?.path)
+  }
+
+  /// A file's week, and its path there. One that is in no week's folder is taken as a path in the current week.
+  private static func place(ofFile typed: String, in course: Course) -> (week: String?, path: String) {
+    let file = URL(fileURLWithPath: typed).standardized.pathComponents
+    let root = course.folder.pathComponents
+    let parts = file.starts(with: root) ? file.dropFirst(root.count) : []
+    let weeks = Lab.suites.map(\.week) + ProjectFolder.all(in: course).map(\.week)
+    guard let week = parts.first, weeks.contains(week) else { return (nil, typed) }
+    return (week, parts.dropFirst().joined(separator: "/"))
   }
 }
 

@@ -2,6 +2,7 @@ import ArgumentParser
 import CourseFolder
 import Curriculum
 import Platform
+import Runner
 import StudentCommands
 import TerminalOutput
 
@@ -9,7 +10,11 @@ struct NextCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "next", abstract: "Check your code, and show the next small step.",
     discussion:
-      "Steps earn no points, and any design that passes the stage has passed them all. A stage without steps is checked as a whole. The exit code is 0 whenever a step is shown."
+      """
+      Any design that passes the stage has passed all its steps. Once they all pass, you have the stage's points. A stage \
+      without steps is checked as a whole. The exit code is 0 even if a check fails, 3 if your code does not build, and 70 \
+      after an error in lab.
+      """
   )
 
   @Argument(help: "The stage, such as 1A, or a week. By default, the stage that you are working on.")
@@ -17,10 +22,13 @@ struct NextCommand: ParsableCommand {
   @Option(help: "The week, where it is not clear from the folder.") var week: String?
   @Flag(help: "Show why the step's check fails, instead of the step.") var explain: Bool = false
   @Flag(help: "Check again whenever a source file changes, stage after stage.") var watch: Bool = false
+  @Option(help: "The language, en or ko, if not the course's own.") var language: String?
 
   func run() throws {
     try Lab.refuseInHunt()
-    let course = try Lab.openCourse()
+    var course = try Lab.openCourse()
+    course.requestedLanguage = try Lab.language(language)
+    Language.select(course.language.rawValue)
     let agenda = try Lab.agenda(of: course)
     let weekAsStage = stage.flatMap { try? Lab.suite($0) }?.week
     let namedWeek = week ?? weekAsStage ?? stage.flatMap(Lab.suite(withStage:))?.week
@@ -47,10 +55,11 @@ struct NextCommand: ParsableCommand {
     run.explains = explain
     Interrupt.catchAll()
     Interrupt.beforeEnding { Screen.note("") }
-    if watch {
-      try run.watch()
-    } else if case .didNotBuild = try run.perform() {
-      throw ExitCodes.didNotBuild
+    switch try watch ? nil : run.perform() {
+    case nil: try run.watch()
+    case .didNotBuild: throw ExitCodes.didNotBuild
+    case .open(_, (_, .scenario(let result))) where result.outcome == .labError: throw ExitCodes.errorInLab
+    case .open, .done: break
     }
     if Interrupt.isDeferred { throw ExitCodes.interrupted }
   }

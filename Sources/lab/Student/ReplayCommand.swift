@@ -31,10 +31,10 @@ struct ReplayCommand: ParsableCommand {
       "Show this event's handler: its input, your lines that ran, its changes and its effects. With "
         + "--step or --debug, stop there.", valueName: "event"))
   var at: EventNumber?
-  @Flag(help: "With --at: show every iteration and every call.") var unfold: Bool = false
+  @Flag(help: "With --at or --field: show all that is otherwise folded.") var unfold: Bool = false
   @Option(
     help: ArgumentHelp(
-      "List the events that changed a field, an element or a disk key, such as n2.log.3. Without a "
+      "List the events that changed a field, an element, a disk key or a timer, such as n2.log.3. Without a "
         + "node, for all nodes.", valueName: "name"))
   var field: String?
   @Option(help: "Also print this many of the run's last events, as they were recorded.") var events: Int?
@@ -51,8 +51,8 @@ struct ReplayCommand: ParsableCommand {
       throw ValidationError(translating: "--field cannot be used with --at, --step, --debug or --compare")
     }
     if at != nil, compare { throw ValidationError(translating: "--at cannot be used with --compare") }
-    if unfold, at == nil || step || debug {
-      throw ValidationError(translating: "--unfold needs --at, without --step or --debug")
+    if unfold, at == nil && field == nil || step || debug {
+      throw ValidationError(translating: "--unfold needs --at or --field, without --step or --debug")
     }
     if [step, debug, compare].count(where: { $0 }) > 1 {
       throw ValidationError(translating: "use only one of --step, --debug and --compare")
@@ -84,7 +84,7 @@ struct ReplayCommand: ParsableCommand {
     if debug { return .debugger(event: at) }
     if compare { return .comparison }
     if let at { return .handler(event: at, isUnfolded: unfold) }
-    return field.flatMap(FieldQuery.init).map { .field($0) } ?? .story
+    return field.flatMap(FieldQuery.init).map { .field($0, isUnfolded: unfold) } ?? .story
   }
 
   private func suite(named name: String, in course: Course) throws -> Suite {

@@ -34,7 +34,6 @@ struct StartCommand: ParsableCommand {
     try Lab.refuseInHunt()
     let language = try Lab.language(language)
     guard !update || catchUp == nil else { throw UsageError("use either --update or --catch-up") }
-    if let week { Lab.trustFolder(ofExercise: week) }
     try Lab.restoreClone()
     if update { return try updateWeek() }
     if let language { Language.select(language.rawValue) } else { Lab.useCourseLanguage() }
@@ -119,8 +118,9 @@ struct StartCommand: ParsableCommand {
       return []
     }
     let missing: [Text] = (try? suite.language.tools()) == nil ? ["\(name) is not installed here."] : []
-    let others: [Text] = suite.languages.filter { $0.id != suite.language.id && (try? $0.tools()) != nil }.map
-    {
+    let others: [Text] = Lab.studentSettings.settings.languages(of: suite).filter {
+      $0.id != suite.language.id && (try? $0.tools()) != nil
+    }.map {
       "\(week) is in \(name). To use \($0.name) instead, delete the new \(week)/ and type: lab start \(week) --\($0.id)"
     }
     return missing + (others.isEmpty ? ["\(week) is in \(name)."] : others)

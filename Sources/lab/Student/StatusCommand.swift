@@ -1,5 +1,4 @@
 import ArgumentParser
-import Builds
 import CourseFolder
 import Curriculum
 import Foundation
@@ -41,17 +40,24 @@ struct StatusCommand: ParsableCommand {
     let missingUnits = course.missingUnits(among: Lab.suites).filter { !projects.contains($0) }
     // The workshop's lines name the exercises that its settings have.
     warn(ofMissing: missingUnits + (workshop == nil ? settings.settings.skippedNames : []))
-    let levels = Suites.maturityLevels
-    let hasLevels = levels.flatMap(\.stages).allSatisfy { settings.includes(stage: $0.id) }
-    let store = try ProgressStore(file: course.database)
-    // Without a toolchain there is no digest, and the records are shown as they are.
-    let digests = started.reduce(into: [:]) { $0[$1.week] = try? WeekBuild($1, in: course).sourceDigest() }
-    let report = try StatusReport(
-      store, suites: started, levels: hasLevels ? levels : [], sourceDigests: digests, worth: settings.worth,
-      provided: started.flatMap(course.providedStages),
-      hidden: listed.flatMap(\.stages).map(\.id).filter { !settings.includes(stage: $0) })
     let agenda = try Agenda(settings, suites: Lab.suites, in: course)
     let current = named ?? Lab.currentWeek(in: course)?.week ?? agenda.currentWeek
+    let levels = Suites.maturityLevels
+    let levelStages = levels.flatMap(\.stages).map(\.id)
+    let currentStages = started.first { $0.week == current }?.stages.map(\.id) ?? []
+    let hasLevels =
+      levelStages.allSatisfy(settings.includes(stage:)) && currentStages.contains(where: levelStages.contains)
+    let store = try ProgressStore(file: course.database)
+    for week in started.map(\.week) {
+      if let warning = SourceHistory(of: week, in: course, store: store).interruptionWarning {
+        Screen.warn(warning)
+      }
+    }
+    let report = try StatusReport(
+      store, suites: started, levels: hasLevels ? levels : [],
+      present: { ResultKey(presentOf: $0, in: course) }, worth: settings.worth,
+      provided: started.flatMap(course.providedStages),
+      hidden: listed.flatMap(\.stages).map(\.id).filter { !settings.includes(stage: $0) })
     let next =
       agenda.place(in: current)
       ?? listed.lazy.compactMap { agenda.next(in: $0.week) }.first
@@ -65,6 +71,7 @@ struct StatusCommand: ParsableCommand {
       let advice = next?.invitation ?? agenda.conclusion(inAll: started.map(\.week))
       for line in report.limited(to: named).lines(
         course: settings.lines(for: report, marks: workshop?.hundredths ?? [:]), next: advice,
+        current: current,
         columns: Screen.columns() ?? .max)
       {
         Screen.say(verbatim: line)

@@ -110,6 +110,7 @@ struct SubmitCommand: ParsableCommand {
       for warning in versions(of: suite).warnings() + course.fixedFileWarnings(of: suite) {
         Screen.warn(warning)
       }
+      warnOfUnprovenStages(of: suite, for: item, in: course, settings)
       let provided = packed.sources.providedStages.filter { item?.stages.contains($0) ?? true }
       if !provided.isEmpty {
         Screen.warn(
@@ -158,6 +159,23 @@ struct SubmitCommand: ParsableCommand {
       of: suite.stages.filter { item?.stages.contains($0.id) ?? true }, own: own, graded: program)
     for line in trial.lines { Screen.say(line) }
     guard trial.agrees else { throw ExitCodes.failed }
+  }
+
+  /// One seed can miss a failure that the student has already seen, so the recorded results count too.
+  private func warnOfUnprovenStages(
+    of suite: Suite, for item: GradeItem?, in course: Course, _ settings: StudentSettings
+  ) {
+    // Damaged records must not keep a student from handing in.
+    guard let agenda = try? Agenda(settings, suites: Lab.suites, in: course) else { return }
+    for stage in suite.stages where item?.stages.contains(stage.id) ?? true {
+      guard let status = agenda.status(of: stage), let latest = status.latest else { continue }
+      guard !status.passesNow, !status.isProvided, latest != .notImplemented else { continue }
+      if status.isOutdated || latest == .passed {
+        Screen.warn("\(stage.id) has no full test of this code. Type: lab test \(stage.id)")
+      } else {
+        Screen.warn("\(stage.id) has failed a test of this code. See: lab test \(stage.id)")
+      }
+    }
   }
 
   private func sayOtherAssignments(than item: GradeItem, in schedule: Schedule) {
@@ -266,9 +284,9 @@ struct SubmitCommand: ParsableCommand {
     }
     let result: Text =
       versions.newerRelease.map {
-        "It reads back as it was packed, and builds with your \($0). The grader may have an older version."
+        "The archive is intact, and builds with your \($0). The grader may have an older version."
       }
-      ?? "It reads back as it was packed, and builds for the grader."
+      ?? "The archive is intact, and builds for the grader."
     Screen.say("\n" + Screen.paint("✔", .green) + " " + result)
   }
 }

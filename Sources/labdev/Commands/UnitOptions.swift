@@ -31,7 +31,7 @@ struct UnitOptions: ParsableArguments {
   /// The unit in the chosen language. By default, a week is in Swift, and an exercise in the language of its checks.
   func suite() throws -> Suite {
     var exercises = ExerciseCatalog()
-    exercises.load(nil, access: .run, beside: Suites.all)
+    exercises.load(nil, runsChecks: true, beside: Suites.all)
     if let problem = exercises.problems[unit] { throw UsageError(problem) }
     let all = Suites.all + exercises.suites
     guard let suite = all.first(where: { $0.week == unit }) else {

@@ -60,7 +60,7 @@ struct PatchTests {
   @Test func `The sample that every commit verifies has a mutant for each stage`() throws {
     let sample = try String(contentsOfFile: repository.path + "/Tests/Harness/sample.txt", encoding: .utf8)
     var exercises = ExerciseCatalog()
-    exercises.load(nil, access: .run, beside: Suites.all)
+    exercises.load(nil, runsChecks: true, beside: Suites.all)
     let units = Suites.all + exercises.suites
     var uncovered = Set(units.flatMap(\.stages).map(\.id))
     for suite in units.flatMap({ $0.languages.map($0.written) }) {

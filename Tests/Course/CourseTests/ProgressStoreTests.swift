@@ -50,7 +50,7 @@ struct ProgressStoreTests {
     #expect(stage.latestOutcome == "failed")
   }
 
-  @Test func `A scenario's passed seeds no longer count once a seed has failed on the same code`() throws {
+  @Test func `A scenario's history has both its passed seeds and a later failure of the same code`() throws {
     let store = try ProgressStore(file: temporaryFile())
     var failure = result("1A.tie", points: 0, outcome: "failed")
     failure.failingSeed = 7
@@ -59,7 +59,10 @@ struct ProgressStoreTests {
       try store.recordDigests(sources: "abc", checks: "def", run: id)
       try store.record(record, run: id)
     }
-    #expect(try store.passedSeeds(week: "week1", sources: "abc", checks: "def") == ["1A.elect": 10])
+    let histories = try store.scenarioHistories(week: "week1")
+    #expect(histories.map(\.scenario) == ["1A.tie", "1A.elect"] && histories.map(\.failingSeed) == [7, nil])
+    #expect(
+      histories.allSatisfy { $0.seedsPassed == 10 && $0.key == ResultKey(sources: "abc", checks: "def") })
   }
 
   @Test("a file that is no database is refused and stays as it was")

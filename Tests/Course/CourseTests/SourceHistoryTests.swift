@@ -44,7 +44,7 @@ struct SourceHistoryTests {
     var files: [String: Data] = [:]
     var stored: [Int64: [String: Data]] = [:]
     func restore(_ number: Int64) throws {
-      if let done = try history.restore(version(number)) {
+      if let done = try history.restore(store.sources(of: version(number))) {
         #expect(stored[done.undo, default: files] == files)
         stored[done.undo] = files
       }
@@ -108,7 +108,7 @@ struct SourceHistoryTests {
     #expect(try history.presentFiles().allSatisfy { [old[$0.key], new[$0.key]].contains($0.value) })
     let undo = try #require(store.sourceVersions(week: "week1").first)
     for (version, files) in [(try version(number), old), (undo, new)] {
-      _ = try history.restore(version)
+      _ = try history.restore(store.sources(of: version))
       #expect(try history.presentFiles() == files)
     }
   }

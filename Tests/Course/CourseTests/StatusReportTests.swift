@@ -23,6 +23,7 @@ struct StatusReportTests {
   {
     let run = try store.beginRun(
       NewRun(week: "week1", arguments: "", seed: 1, mode: "together", sourceDigest: code, labVersion: "1"))
+    try store.recordDigests(sources: code, checks: "today", run: run)
     for scenario in scenarios {
       var result = ScenarioResult(scenario: scenario, outcome: outcome)
       (result.seedsRun, result.failingSeed) = (seeds ?? scenario.seeds, outcome == .failed ? 7 : nil)
@@ -30,9 +31,12 @@ struct StatusReportTests {
     }
   }
 
-  private func status(code: String) throws -> (stage: StatusReport.StageStatus, text: String, next: String?) {
+  private func status(code: String, checks: String = "today") throws -> (
+    stage: StatusReport.StageStatus, text: String, next: String?
+  ) {
     let report = try StatusReport(
-      store, suites: [Suites.week1], levels: Suites.maturityLevels, sourceDigests: ["week1": code])
+      store, suites: [Suites.week1], levels: Suites.maturityLevels,
+      present: { _ in ResultKey(sources: code, checks: checks) })
     return (report.weeks[0].stages[0], report.lines().joined(separator: "\n"), report.weeks[0].next?.id)
   }
 
@@ -44,17 +48,32 @@ struct StatusReportTests {
     #expect(try self.status(code: "b").stage.isOutdated)
   }
 
-  @Test func `Only a pass of all seeds with other code clears a failure`() throws {
+  @Test func `A failure belongs to its code, and untested code shows the last pass`() throws {
     let first = stage.scenarios.prefix(1)
     try run(stage.scenarios, .passed, code: "a")
     try run(first, .failed, code: "b")
     try run(first, .passed, code: "b")
     try run(first, .passed, seeds: 1, code: "c")
-    let (status, _, next) = try status(code: "c")
+    let (status, _, next) = try status(code: "b")
     #expect(status.latest == .failed && status.points == stage.maxPoints - stage.scenarios[0].points)
     #expect(next == "1A")
-    try run(first, .passed, code: "c")
-    #expect(try self.status(code: "c").stage.points == stage.maxPoints)
+    #expect(try self.status(code: "a").stage.passesNow)
+    let untested = try self.status(code: "c")
+    #expect(
+      untested.stage.isDone && !untested.stage.passesNow
+        && untested.text.contains("* A result of earlier code"))
+  }
+
+  @Test func `A pass under other checks is marked as that`() throws {
+    try run(stage.scenarios, .passed, code: "a")
+    let (status, text, _) = try status(code: "a", checks: "tomorrow")
+    #expect(status.isOutdated && status.hasOtherChecks && text.contains("passed **"))
+  }
+
+  @Test func `Of many stages, only those of the current week are listed`() throws {
+    let report = try StatusReport(store, suites: Suites.core)
+    let text = report.lines(current: "week3", columns: 80).joined(separator: "\n")
+    #expect(text.contains("· 3A") && !text.contains("· 1A") && text.contains("lab status week1"))
   }
 
   @Test func `A few seeds earn nothing`() throws {

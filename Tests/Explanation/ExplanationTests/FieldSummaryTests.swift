@@ -77,8 +77,8 @@ struct FieldSummaryTests {
     #expect(throws: WireError.self) { try InspectedValue(wireBytes: deep.wireBytes) }
   }
 
-  @Test func `A long fraction keeps its start, and a hash its end`() {
-    #expect(FieldSummary.abbreviated("103.99999999999998 12345678901234") == "103.999… …1234")
+  @Test func `A long fraction keeps its start, and an integer its digits`() {
+    #expect(FieldSummary.abbreviated("103.99999999999998 12345678901234") == "103.999… 12345678901234")
   }
 
   @Test func `A record shows only what changed, unless its class did`() {

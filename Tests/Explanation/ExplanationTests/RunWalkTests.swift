@@ -55,7 +55,7 @@ struct RunWalkTests {
     var walk = try walk()
     #expect(try type("v", in: &walk).contains("✘ VIOLATED HERE: Election safety"))
     #expect(walk.position == walk.picture.violation.event)
-    #expect(try type("D", in: &walk).contains("decisive"))
+    #expect(try type("D", in: &walk).contains("key event"))
     #expect(try type("g 1", "3", in: &walk).contains("n3"))
     #expect(try type("9", in: &walk) == "there is no n9: the nodes are n1 to n3")
   }
@@ -65,7 +65,7 @@ struct RunWalkTests {
     var walk = try walk()
     #expect(
       try type("g 1", "s 1", in: &walk).hasPrefix(
-        "n1  follower of term 0 · no vote · go in 5 ms · no message so far")
+        "n1  follower of term 0 · no vote · go in 5 ms · has received no message yet")
     )
     #expect(try type("v", "s n1", in: &walk).contains("leader of term 1"))
     #expect(try type("/go fires", "g 4", "s 2", in: &walk).contains("ask from n1 is in flight"))
@@ -144,18 +144,18 @@ struct RunWalkTests {
     try #require(decisive.count > 2 && decisive.count < walk.picture.events.count)
     #expect(
       try type("g 1", "o", in: &walk)
-        == "only decisive events from now on: \(decisive.count) of \(walk.picture.events.count)")
+        == "only key events from now on: \(decisive.count) of \(walk.picture.events.count)")
     var seen: [Int] = []
-    while seen.count < 99, try !type("n", in: &walk).hasPrefix("no later event") {
+    while seen.count < 99, try !type("n", in: &walk).hasPrefix("there is no later") {
       seen.append(walk.position)
     }
     #expect(seen == decisive.filter { $0 > 0 })
-    while seen.count < 99, try !type("b", in: &walk).hasPrefix("no earlier event") {
+    while seen.count < 99, try !type("b", in: &walk).hasPrefix("there is no earlier") {
       seen.append(walk.position)
     }
     #expect(seen == decisive.filter { $0 > 0 } + decisive.dropLast().reversed())
     _ = try type("v", in: &walk)
-    #expect(try type("3", in: &walk).contains("no later decisive event") || decisive.contains(walk.position))
+    #expect(try type("3", in: &walk).contains("no later key event") || decisive.contains(walk.position))
     #expect(try type("o", in: &walk) == "all events again")
     let before = walk.position
     _ = try type("b", in: &walk)

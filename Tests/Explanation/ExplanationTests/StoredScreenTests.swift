@@ -27,5 +27,6 @@ struct StoredScreenTests {
       "\u{1B}[31m가나\u{1B}[0m bc de\n  lab test 1A".folded(toColumns: 7)
         == "\u{1B}[31m가나\u{1B}[0m bc\nde\n  lab test 1A")
     #expect("Now type: lab test 1A".folded(toColumns: 15) == "Now type:\nlab test 1A")
+    #expect("reply within 3 s.".folded(toColumns: 15) == "reply within\n3 s.")
   }
 }

@@ -15,7 +15,7 @@ struct LineRecordingTests {
 
   private func suite(named name: String) throws -> Curriculum.Suite {
     var catalog = ExerciseCatalog()
-    if Self.exercises.contains(name) { catalog.load(nil, access: .run, beside: Suites.all) }
+    if Self.exercises.contains(name) { catalog.load(nil, runsChecks: true, beside: Suites.all) }
     let suite = try #require((Suites.all + catalog.suites).first { $0.week == name })
     return suite.written(in: try #require(suite.languages.first { $0.id == "python" }))
   }

@@ -95,7 +95,7 @@ struct ReplayViewTests {
     #expect(try comparison.contains(Regex("@\(number) .* receives Ack")), "\(comparison)")
 
     #expect(try lab(["replay", "--at", "9999"], status: 64).contains("they are 1 to \(number)"))
-    #expect(try lab(["replay", "--field", "\(node).opn"], status: 64).contains("keys are: peers, open"))
+    #expect(try lab(["replay", "--field", "\(node).opn"], status: 64).contains("timers are: peers, open"))
     let shared = try String(
       contentsOf: folder.appendingPathComponent("../.lab/last-failure.json"), encoding: .utf8)
     #expect(shared.contains("nodeCount") && !shared.contains("onerror"), "a shared diagram has no code")

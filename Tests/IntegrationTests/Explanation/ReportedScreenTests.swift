@@ -55,7 +55,7 @@ struct ReportedScreenTests {
     ]
     let setup = try LabProcess.shell(
       """
-      if [ -d "$D" ]; then mkdir exercises && cp -r --no-preserve=mode "$D" exercises; fi &&
+      if [ -d "$D" ]; then mkdir exercises && cp -r --no-preserve=mode "$D" exercises && ! lab verify \(unit) --scenarios none; fi &&
       lab start \(report.start) && cd \(unit) && copy() { cp -r --no-preserve=mode "$@"; } && \(report.setup)
       """, in: course, environment: environment)
     try #require(setup.status == 0, "\(setup.output) \(setup.errors)")

@@ -79,6 +79,8 @@ final class EditedClass {
     try edit("s/from \(name)\\./from \(new)./", in: "$(find . -name '*.py')")
     try term.shell("cd exercises && for d in \(name)/s*/python/src .; do mv $d/\(name) $d/\(new); done")
     name = new
+    // It gives trust to the new folder before it looks for the scenario.
+    try term.lab("verify \(new) --scenarios none", status: 64)
   }
 
   /// The solution with today's contract and the code, as `lab submit` packs it.

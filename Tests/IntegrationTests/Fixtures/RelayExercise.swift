@@ -53,7 +53,7 @@ struct RelayExercise {
     from labchecks import Exercise, Output, Received, Restart, Sent
     from ids.contract import Note, Publish, SinkNode, SourceNode
 
-    exercise = Exercise("Relay")
+    exercise = Exercise("Relay", outage_ms=0)
     exercise.stage("IA", "Relay", minutes=10)
     relay = exercise.roles({"source": SourceNode, "sink": SinkNode})
     relay.workload(lambda run, client: Publish())

@@ -85,7 +85,7 @@ struct MixedClassTests {
     try shell("echo 'programming_languages: [swift]' >> course.yaml")
     let packed = try lab(["submit", "week0", "--check"])
     #expect(
-      packed.contains("accepts week0 only in Swift") && packed.contains("as it was packed, and builds"),
+      packed.contains("accepts week0 only in Swift") && packed.contains("archive is intact, and builds"),
       "\(packed)"
     )
   }

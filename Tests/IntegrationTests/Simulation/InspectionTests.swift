@@ -71,9 +71,9 @@ struct InspectionTests {
     #expect(screen.contains("print: Fatal error: only a print"), "\(screen)")
   }
 
-  @Test(arguments: [("3_000_000", "It is slow, not endless"), ("Int.max", "probably an endless loop")])
-  func `A slow handler is told from an endless one, and its function is named`(
-    microseconds: String, verdict: String
+  @Test(arguments: ["3_000_000", "Int.max"])
+  func `A slow or an endless handler is named with its line`(
+    microseconds: String
   ) throws {
     let student = try StudentCourse()
     try student.write(
@@ -87,7 +87,6 @@ struct InspectionTests {
     try student.inHeartbeat("dawdle()")
     let (result, screen) = try withAbortUnblocked { try explain(student) }
     #expect(result.outcome == .hung)
-    #expect(screen.contains(verdict), "\(screen)")
     // The stack is one sample, which may lack the innermost function. The handler that called it is always there.
     #expect(screen.contains("Raft.timerFired(_:_:), Sources/Raft/Raft.swift:"), "\(screen)")
   }

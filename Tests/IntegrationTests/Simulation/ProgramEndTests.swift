@@ -1,3 +1,5 @@
+import Builds
+import CourseFolder
 import Curriculum
 import Diagnosis
 import Languages
@@ -67,7 +69,9 @@ struct ProgramEndTests {
   @Test func `The message, the trace and the inspection are of one run`() throws {
     let student = try StudentCourse()
     try student.write(Self.source, to: "../\(student.suite.product)/main.swift")
-    let runner = SuiteRunner(program: try student.build(), baseSeed: 1)
+    var course = student.course
+    course.replacesFixedFiles = false
+    let runner = SuiteRunner(program: try WeekBuild(student.suite, in: course).build(), baseSeed: 1)
     try expectTrapInMessageHandler(runner)
     try expectWrongTypeOnDisk(runner)
     let carts = runner.inspect(scenario(of: "basket") { _ in }, seed: 1).inspection

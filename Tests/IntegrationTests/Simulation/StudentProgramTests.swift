@@ -107,13 +107,14 @@ struct StudentProgramTests {
     #expect(result.message?.english.contains("with a delay of \(takesTime ? "0.02" : "0.0") ms") == true)
   }
 
-  @Test("a clock and an early exit are named, with what to do instead")
+  @Test("a clock, hashValue and an early exit are named, with what to do instead")
   func forbiddenUses() throws {
     let course = try course(
-      replacing: Self.timer, with: "    case .heartbeat:\n      if time(nil) == 0 { exit(1) }\n")
-    let program = try WeekBuild(suite, in: course).build()
+      replacing: Self.timer, with: "    case .heartbeat:\n      if time(nil) == \"a\".hashValue { exit(1) }\n"
+    )
+    let program = try WeekBuild(suite, in: course, .debug).build()
     let kinds = Set(WeekBuild.forbiddenUses(of: program).map(\.kind))
-    #expect(kinds == [.clock, .process])
+    #expect(kinds == [.clock, .hashing, .process])
     let clean = try WeekBuild(suite, in: try self.course()).build()
     #expect(WeekBuild.forbiddenUses(of: clean).isEmpty)
   }

@@ -39,6 +39,9 @@ struct OwnTopicsTests {
     try term.shell(
       "cp -R '\(release)/exercises' . && cd exercises/paxos && touch flow.png && echo '![flow](flow.png)' >> README.md"
     )
+    // The upgrade step. It gives trust before it looks for the scenario.
+    try term.shell("sed -i '/^exercise = /s/)$/, outage_ms=0)/' exercises/*/checks.py")
+    try term.lab("verify paxos --trust --scenarios none", status: 64)
     try term.write(
       """
       course: CS 417

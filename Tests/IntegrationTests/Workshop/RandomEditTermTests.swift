@@ -82,7 +82,7 @@ struct RandomEditTermTests {
       case .edit: break
       }
     }
-    try fresh.run(EditedClass.grade + " --file-times " + folders.joined(separator: " "))
+    try fresh.run(EditedClass.grade + " --trust --file-times " + folders.joined(separator: " "))
     return try fresh.grades()
   }
 

@@ -30,8 +30,15 @@ struct ReleasedExerciseTests {
   {
     let workshop = try RunningWorkshop(term, options: ["--jobs", "1"])
     #expect(
+      try LabProcess.waitUntil(seconds: 60) { try workshop.warnings().contains("lab verify tickets --trust") }
+    )
+    // The upgrade step gives trust, also while the server runs. Grading needs none of the edits that it names.
+    #expect(try term.lab("verify tickets", status: 64).contains("Add outage_ms"))
+    #expect(
       try LabProcess.waitUntil(seconds: 600, stepMicroseconds: 500_000) {
-        try workshop.process.errorsSoFar.contains("replaced an outdated result") && workshop.warnings() == ""
+        let log = workshop.process.errorsSoFar
+        return try log.contains("replaced an outdated result") && log.contains("1006: graded")
+          && workshop.warnings() == ""
       })
     #expect(!workshop.process.errorsSoFar.contains("To grade again"))
     try term.lab("gradebook --export csv now.csv")
@@ -42,6 +49,7 @@ struct ReleasedExerciseTests {
     let home = Term(in: try Scratch.folder())
     try home.shell(
       "cp -R '\(release)/gradebook/exercises' . && rm exercises/*/private_checks.py && mkdir course")
+    try home.lab("verify tickets", status: 64)
     let laptop = Term(in: home.folder.appendingPathComponent("course"))
     try laptop.shell("tar -xzf '\(release)/student-course.tar.gz' --no-same-owner")
     try laptop.shell("sed -i s/:18706/:\(workshop.client.port)/ .lab/workshop/membership.json")
@@ -57,6 +65,11 @@ struct ReleasedExerciseTests {
   func `An author's exercise still verifies`(name: String) throws {
     let author = Term(in: try Scratch.folder())
     try author.shell("cp -R '\(release)/own-exercises/.' .")
-    #expect(try author.lab("verify \(name) --seed 0x1").contains("\(name) has no errors"))
+    if name != "snapshots" {
+      #expect(try author.lab("verify \(name)", status: 64).contains("Add outage_ms"))
+      try author.shell("sed -i '/^exercise = /s/)$/, outage_ms=0)/' exercises/\(name)/checks.py")
+    }
+    // They have no shortcuts.
+    #expect(try author.lab("verify \(name) --seed 0x1", status: 5).contains("\(name) has no errors"))
   }
 }

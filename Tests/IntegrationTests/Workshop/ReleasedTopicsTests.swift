@@ -13,6 +13,8 @@ struct ReleasedTopicsTests {
     for file in ["gradebook.sqlite", "workshop/workshop.sqlite"] {
       try ReleasedData.moveIntoLog(term.path(file))
     }
+    // This gives trust before it looks for the scenario.
+    try term.lab("verify tickets --scenarios none", status: 64)
     let workshop = try RunningWorkshop(term, options: ["--jobs", "1"])
     #expect(LabProcess.waitUntil(seconds: 300) { workshop.process.errorsSoFar.contains("1006: graded") })
     try term.lab("gradebook --export csv now.csv")

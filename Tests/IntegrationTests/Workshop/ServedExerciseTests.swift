@@ -14,6 +14,8 @@ struct ServedExerciseTests {
     let start = "cd \(home)/course && "
     try course.run(
       "cp -R exercises \(home) && rm \(home)/exercises/ids/private_checks.py && mkdir \(home)/course")
+    // A real student's copy is installed, and needs no trust. This gives it before it looks for the scenario.
+    try course.run(start + "lab verify ids --scenarios none", status: 64)
     try course.run(start + "lab start ids && lab join \(workshop.url) \(workshop.code(of: student))")
     return start
   }

@@ -69,7 +69,7 @@ struct AgendaTests {
     #expect(try output(of: "hint").contains("on 2A") && output(of: "read").contains("Stages: lab read 2A"))
     try record("2A")
     for command in ["status", "hint"] {
-      #expect(try output(of: command).contains("No stage is left, but your code or lab has changed since 1A"))
+      #expect(try output(of: command).contains("No stage is left, but the checks have changed since 1A"))
     }
   }
 

@@ -136,7 +136,7 @@ struct CatchUpGradingTests {
       try Term(in: Scratch.folder()).lab("package --solution-through 1A", status: 64).contains(
         "your class's folder"))
     try term.lab("gradebook extend ana --assignment 1B 2090-01-01 --reason ill")
-    #expect(try term.lab("package --solution-through 1B").contains("ana has an extension"))
+    #expect(try term.lab("package --solution-through 1B", status: 64).contains("ana has an extension"))
     #expect(try Term().lab("package --solution-through 1A").contains("late work still counts"))
     for wrong in [
       "1E", "9Z", "2E --python", "1A --output course.yaml", "1A --output catch-up-1B-swift.tar.gz",

@@ -23,28 +23,29 @@ struct ExerciseFilesTests {
     }
   }
 
-  @Test func `Students get what the pages and the public checks name, and the checks run with it`() throws {
+  @Test func `Students get the public places and the linked images, and the checks run with those`() throws {
     let before = try exercise.publicPaths()
     try write([
       "checks.py":
         "import os, graphs\nassert graphs.WORDS == 'a b' and open(f'data/{1}.txt').read() == 'one'\n",
       "graphs.py": "from pathlib import Path\nfrom deeper import x\n"
-        + "WORDS = (Path(__file__).parent / 'words.txt').read_text()\n",
-      "deeper.py": "x = 1\n", "words.txt": "a b", "data/1.txt": "one",
-      "private_checks.py": "import graphs, oracle\nassert open('answers.txt').read() == '42'\n",
-      "oracle.py": "",
-      "answers.txt": "42", "README.md": "![a](images/my%20ring.png) ![b](https://example.org/b.png)\n",
+        + "WORDS = (Path(__file__).parent / 'data/words.txt').read_text()\n",
+      "deeper.py": "x = 1\n", "data/words.txt": "a b", "data/1.txt": "one",
+      "private_checks.py": "import graphs, oracle\nassert open('private/answers.txt').read() == '42'\n",
+      "private/oracle.py": "",
+      "private/answers.txt": "42",
+      "README.md": "![a](images/my%20ring.png) ![b](https://example.org/b.png)\n",
       "Handout/IA.md": "# IA\n[c](../c.SVG \"title\")\n", "images/my ring.png": "", "c.SVG": "",
       "Handout/d.jpg": "",
-      "ids.py": "", "images/draft.png": "", "private-checks.py": "", "mutants/lost.patch": "",
+      "_draft.py": "", "images/draft.png": "", "notes.txt": "", "data/1.txt~": "", "mutants/lost.patch": "",
       "_notes/plan.md": "",
     ])
     let images = ["Handout/d.jpg", "c.SVG", "images/my ring.png"]
-    let added = ["Handout/IA.md", "data/1.txt", "deeper.py", "graphs.py", "words.txt"] + images
+    let added = ["Handout/IA.md", "data/1.txt", "deeper.py", "graphs.py", "data/words.txt"] + images
     #expect(try exercise.publicPaths() == (before + added).sorted())
     #expect(
       try exercise.ignoredPaths() == [
-        "ids.py", "images/draft.png", "mutants/lost.patch", "private-checks.py",
+        "data/1.txt~", "images/draft.png", "mutants/lost.patch", "notes.txt",
       ])
 
     for (name, isPrivate) in [("student", false), ("grader", true)] {
@@ -53,24 +54,28 @@ struct ExerciseFilesTests {
       #expect(
         copy.publicDigest == exercise.publicDigest && (copy.digest == exercise.digest) == isPrivate, "\(name)"
       )
+      try place.lab("verify ids --scenarios none", status: 64)
       try place.lab("start ids --python")
       try place.shell("cd ids && ls " + images.map { "'\($0)'" }.joined(separator: " "))
     }
     let digests = [exercise.digest, exercise.publicDigest]
-    try write(["answers.txt": "3"])
+    try write(["private/answers.txt": "3"])
     #expect(exercise.digest != digests[0] && exercise.publicDigest == digests[1])
     try write(["data/1.txt": "!"])
     #expect(exercise.publicDigest != digests[1])
   }
 
   @Test(arguments: [
-    ("open('word' + 's.txt')\n", "FileNotFoundError: the checks have no file words.txt"),
-    ("open('large.bin')\n", "at most 4 MiB"), ("import broken\n", "broken.py:2: ZeroDivisionError"),
+    ("open('words.txt')\n", "words.txt", "the checks have no file words.txt. Move it into data/"),
+    ("open('private/a.txt')\n", "private/a.txt", "public checks cannot use private/a.txt"),
+    ("import broken\n", "broken.py", "broken.py:2: ZeroDivisionError"),
+    ("", "data/large.bin", "at most 4 MiB"),
   ])
-  func `A mistake in such a file is the author's, with its place`(code: String, message: String) throws {
+  func `A mistake in such a file is the author's, with its place`(code: String, path: String, message: String)
+    throws
+  {
     try write([
-      "checks.py": code, "words.txt": "", "large.bin": String(repeating: "x", count: 5 << 20),
-      "broken.py": "\n1 / 0\n",
+      "checks.py": code, path: path.hasSuffix(".bin") ? String(repeating: "x", count: 5 << 20) : "\n1 / 0\n",
     ])
     #expect(try author.lab("verify ids", status: 64).contains(message))
   }
@@ -79,13 +84,13 @@ struct ExerciseFilesTests {
     try author.shell(
       "cd exercises/ids && grep -rl IA . | xargs sed -i s/IA/SA/g && mv Hints/IA.md Hints/SA.md")
     try write([
-      "private-checks.py": "", "README.md": "![a](flow.png) ![b](solution/python/b.png)\n",
+      "private_check.txt": "", "README.md": "![a](flow.png) ![b](solution/python/b.png)\n",
       "solution/python/b.png": "",
     ])
-    let said = try author.lab("verify ids --scenarios SA.crashes --seeds 1")
+    let said = try author.lab("verify ids --scenarios SA.crashes --seeds 1", status: 5)
     #expect(said.contains("ids replaces the built-in exercise shards"), "\(said)")
     #expect(
-      said.contains(/(?s)image flow.png.*image solution.*ignores these files.*\n  private-checks.py/),
+      said.contains(/(?s)image flow.png.*image solution.*ignores these files.*\n  private_check.txt/),
       "\(said)")
     #expect(
       try author.lab("start shards", status: 64).contains(

@@ -8,7 +8,7 @@ from typing import Any
 from labkit import _wire
 from labkit._context import Context
 from labkit._native import is_immutable
-from labkit._reflection import ATOMS, attributes, is_plain_class
+from labkit._reflection import ATOMS, attributes, is_dictionary, is_plain_class
 
 _TEXT, _LIST, _SET, _DICTIONARY, _RECORD = (bytes([tag]) for tag in range(5))
 _MAX_PARENTS = 40
@@ -80,7 +80,7 @@ def _describe(value: Any, parents: tuple[int, ...]) -> bytes:
     kind: type = type(value)
     if isinstance(value, Enum):
         return _text(f"{kind.__name__}.{value.name}")
-    if isinstance(value, dict):
+    if is_dictionary(value):
         pairs = [describe(part, parents) for pair in value.items() for part in pair]
         return _group(_DICTIONARY, "{", pairs, "}")
     if isinstance(value, tuple) and hasattr(value, "_asdict"):

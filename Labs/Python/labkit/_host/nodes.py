@@ -1,5 +1,6 @@
 """Answers the engine's requests by calling the nodes."""
 
+import os
 from abc import ABC, abstractmethod
 from contextlib import suppress
 from typing import Any
@@ -9,6 +10,7 @@ from labkit._buffers import pack_mark
 from labkit._codec import decode
 from labkit._context import TIMER_MEMBERS, Context
 from labkit._contract import FIELD_ERRORS, Contract, check_entry
+from labkit._host import failure
 from labkit._host.description import describe, describe_node
 from labkit._host.shared_state import SharedState
 from labkit._native import write_result
@@ -20,6 +22,7 @@ __tracebackhide__ = True
 _START, _MESSAGE, _TIMER, _REQUEST, _ENTRY, _DESCRIBE_NODE, _DESCRIBE_VALUE = range(1, 8)
 _FINGERPRINT, _REPLY = 17, 18
 _LAST_STARTED = -1
+_LOOKUPS = b"\x25"
 
 
 class Host(ABC):
@@ -101,7 +104,10 @@ class Host(ABC):
         context = self.make_context(NODE_NAMES[number], contract)
         self.nodes[number] = (node, context, contract)
         self._last_started = number
-        node.start(read_disk(reader), context)
+        disk = read_disk(reader)
+        node.start(disk, context)
+        if disk._lookups and "LAB_INSPECT" in os.environ:
+            failure.send(_LOOKUPS + b"".join(map(_wire.text, sorted(disk._lookups))))
         self.shared.check_names()
 
     def _read_any_message(self, body: bytes) -> object:

@@ -9,6 +9,7 @@ let package = Package(
     .target(name: "NewExercise", dependencies: ["LabKit"]),
     // What `lab` runs. Leave it as it is.
     .executableTarget(name: "exercise-node", dependencies: ["NewExercise", "LabKit"]),
+    .testTarget(name: "NewExerciseTests", dependencies: ["NewExercise", "LabKit"]),
   ],
   swiftLanguageModes: [.v6]
 )

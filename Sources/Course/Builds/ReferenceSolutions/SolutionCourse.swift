@@ -6,7 +6,7 @@ import Platform
 
 /// A course folder made from the reference solution, for the course's own checks.
 public enum SolutionCourse {
-  /// The course's repository: a checkout above the current folder or the executable, or else the installed copy.
+  /// The course's repository: a checkout above `LAB_COURSE_FILES` or the executable, or else the installed copy.
   public static func repository() throws -> URL {
     if let checkout { return checkout }
     let installed = InstallLayout.current.instructorFiles
@@ -24,10 +24,8 @@ public enum SolutionCourse {
   package static var isAvailable: Bool { (try? repository()) != nil }
 
   private static var checkout: URL? {
-    let starts = [
-      URL(fileURLWithPath: FileManager.default.currentDirectoryPath),
-      CurrentProcess.executable,
-    ]
+    // The current folder does not count: it may be a submission, and solutions run without a sandbox.
+    let starts = [ExerciseFolder.installedParent, CurrentProcess.executable].compactMap(\.self)
     for start in starts {
       var candidate = start
       while candidate.path != "/" {
@@ -76,7 +74,8 @@ public enum SolutionCourse {
     let files = FileManager.default
     let folder = try folder(worker: worker)
     try files.createDirectory(at: folder.appendingPathComponent(".lab"), withIntermediateDirectories: true)
-    let course = Course(folder: folder)
+    var course = Course(folder: folder)
+    course.replacesFixedFiles = false
     try course.writeNewVersions()
     _ = try course.bringUpToDate()
     let week = course.folder(of: suite)

@@ -14,6 +14,9 @@ package struct PageRenderer: Sendable {
   /// The table's file in a language's starter.
   static let namesFile: String = "names.tsv"
 
+  /// The line with which an exercise's page says that it quotes the solution on purpose.
+  package static let solutionMarker: String = #"<!-- quotes the solution -->"#
+
   /// Marks a section like a language's id, but is never left out.
   private static let everyLanguage: String = "lab"
 
@@ -32,7 +35,9 @@ package struct PageRenderer: Sendable {
 
   /// The page as a student reads it. A marker without its partner stays visible, so that no text is lost.
   package func render(_ page: String) -> String {
-    names.applied(to: (ProgrammingLanguages.all.map(\.id) + [Self.everyLanguage]).reduce(page, resolving))
+    let unmarked = page.pieces(around: Self.solutionMarker + "\n").joined()
+    return names.applied(
+      to: (ProgrammingLanguages.all.map(\.id) + [Self.everyLanguage]).reduce(unmarked, resolving))
   }
 
   private func resolving(_ page: String, sectionsOf id: String) -> String {

@@ -17,16 +17,6 @@ package enum CheckProgram {
     try SourceFiles.digest(in: PythonLanguage.sources())
   }
 
-  /// Whether Python code imports a module's file, or has another file's name in a string.
-  package static func code(_ code: String, names file: String) -> Bool {
-    let isModule = file.hasSuffix(".py")
-    let name = NSRegularExpression.escapedPattern(for: isModule ? String(file.dropLast(3)) : file)
-    let pattern =
-      isModule
-      ? #"(?m)^\h*(from\h+\#(name)\h+import\b|import\h+([\w. ]+,\h*)*\#(name)\b)"# : #"["'/]\#(name)["'/]"#
-    return code.range(of: pattern, options: .regularExpression) != nil
-  }
-
   /// Starts the process that answers `lab`'s questions. It runs as the user, and never imports a student's code.
   package static func start() throws -> ChildProcess {
     var launch = try PythonLanguage().launch(

@@ -126,6 +126,7 @@ private struct Finding: Decodable {
   private static func cure(for kind: ForbiddenKind) -> Text {
     switch kind {
     case .randomness: "use `context.randint(low, high)`"
+    case .hashing: "use `stable_hash`"
     case .clock: "read `context.uptime_ms`, and wait with `context.set_timer(name, after_ms)`"
     case .file: "use `context.persist(key, value)`, and read `disk` in `start`"
     case .network: "use `context.send(message, to)`"

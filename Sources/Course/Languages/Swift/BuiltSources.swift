@@ -20,13 +20,20 @@ struct BuiltSources {
     self.digests = digests
   }
 
+  /// Whether the objects were made from exactly the present sources.
+  var isCurrent: Bool { known == digests }
+
+  private var known: [String: UInt64] {
+    (try? JSONDecoder().decode([String: UInt64].self, from: Data(contentsOf: file))) ?? [:]
+  }
+
   /// Removes the object files of sources that have changed since they were built; all if that is not known.
   ///
   /// The changed files are forgotten before they are built, so that a build that fails or is interrupted does not pass
   /// for one that was done.
   func removeOutdatedObjects() throws {
     let files = FileManager.default
-    let known = (try? JSONDecoder().decode([String: UInt64].self, from: Data(contentsOf: file))) ?? [:]
+    let known = known
     for (path, digest) in digests where known[path] != digest {
       guard let object = WeekCompilation.object(of: path).map(products.appendingPathComponent) else {
         continue

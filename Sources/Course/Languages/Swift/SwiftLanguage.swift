@@ -38,6 +38,7 @@ struct SwiftLanguage: ProgrammingLanguage {
     try sources.removeOutdatedObjects()
     let compilation = WeekCompilation(
       suite: job.suite, configuration: job.configuration, sources: digests.keys.sorted(),
+      replaced: try SourceFiles.all(in: job.products.appendingPathComponent(BuildJob.replacementsFolder)),
       labKit: try CompiledLabKit(in: job.course), place: job.place,
       sharedModuleCache: job.isConfined ? nil : Self.sharedModuleCache)
     try compilation.prepare(in: job.course)
@@ -46,7 +47,7 @@ struct SwiftLanguage: ProgrammingLanguage {
     }
     let toolchain = try Toolchain.current()
     let compiler = (job.isConfined ? toolchain.compiler : toolchain.usersCompiler).path
-    let commands = compilation.commands
+    let commands = compilation.moduleCommands + [compilation.programCommand]
     for command in commands {
       // lld is faster. If it fails, the default linker decides and reports, as it does in grading.
       let triesLLD = command == commands.last && !job.isConfined && toolchain.hasLLD

@@ -2,7 +2,7 @@ import Foundation
 import LabKit
 import Platform
 
-/// Compiles a visible test against the compiled LabKit. `swift test` would first compile LabKit again, which takes minutes.
+/// Links a visible test with the objects of the week's own build. `swift test` would compile LabKit again, which takes minutes.
 struct VisibleTestBuild {
   let week: any WeekPackage
   let course: any Workspace
@@ -18,64 +18,105 @@ struct VisibleTestBuild {
   ///
   /// - Throws: A `BuildFailure` if the code does not build.
   func program(with function: String) throws -> String? {
-    var sources: [String: String] = [:]
-    for path in try SourceFiles.all(in: folder) where path.hasSuffix(layout.sourceSuffix) {
-      sources[path] = String(
-        decoding: try Data(contentsOf: folder.appendingPathComponent(path)), as: UTF8.self)
+    let sources = try self.sources()
+    let tests = sources.filter { $0.key.hasPrefix(layout.testFolder) }.mapValues {
+      String(decoding: $0, as: UTF8.self)
     }
-    let tests = sources.filter { $0.key.hasPrefix(layout.testFolder) }
     let declaring = tests.filter { $0.value.contains(function + "(") }.keys.sorted()
     guard !declaring.isEmpty else { return nil }
     let helpers = tests.filter { !$0.value.contains("@Test") }.keys
 
     return try FileLock.holding(course.hidden.appendingPathComponent("build.lock").path) {
-      let labKit = try CompiledLabKit(in: course)
-      let products = try productsFolder(for: [labKit.path] + sources.map { $0 + $1 }.sorted())
-      let program = products.appendingPathComponent(Self.digest(of: declaring)).path
-      guard !FileManager.default.fileExists(atPath: program) else { return program }
-      let library = course.folder.appendingPathComponent(labKit.path)
-      let cache = SwiftLanguage.sharedModuleCache ?? products.appendingPathComponent("ModuleCache")
-      let search = ["-I", products.path, "-I", library.path, "-module-cache-path", cache.path]
-      var objects = labKit.objects.map { library.appendingPathComponent($0).path }
-      for (module, prefix) in zip(week.modules, layout.moduleFolders(of: week)) {
-        let object = products.appendingPathComponent(module + ".o").path
-        try compile(
-          sources.keys.filter { $0.hasPrefix(prefix) },
-          search + ["-module-name", module, "-enable-testing", "-emit-module", "-c", "-o", object])
-        objects.append(object)
+      let compilation = WeekCompilation(
+        suite: week, configuration: .debug, sources: sources.keys.sorted(), replaced: [],
+        labKit: try CompiledLabKit(in: course), place: course.folder.resolvingSymlinksInPath().path,
+        sharedModuleCache: SwiftLanguage.sharedModuleCache)
+      let digests = sources.mapValues { stableHash($0) }
+      let interfaces = try compileModules(compilation, digests: digests)
+      // An edit inside a function changes no interface, so the compiled tests stay.
+      let products = try productsFolder(
+        for: [compilation.labKit.path] + interfaces + tests.map { $0 + $1 }.sorted())
+      let name = Self.digest(of: declaring)
+      let object = products.appendingPathComponent(name + ".o")
+      if !FileManager.default.fileExists(atPath: object.path) {
+        // All test files take four times as long, so they are compiled only if these depend on them.
+        do { try compileTests(Set(declaring + helpers), with: compilation, to: object) } catch is BuildFailure
+        {
+          try compileTests(tests.keys, with: compilation, to: object)
+        }
       }
-      let main = products.appendingPathComponent("LabTests.swift")
-      try Data(Self.entryPoint.utf8).write(to: main)
-      let draft = program + ".partial"
-      let link = search + objects + [main.path, "-module-name", "VisibleTests", "-o", draft]
-      // All test files take four times as long, so they are compiled only if these depend on them.
-      do { try compile(Set(declaring + helpers), link) } catch is BuildFailure {
-        try compile(tests.keys, link)
+      let version = Self.digest(of: digests.map { "\($0) \($1)" }.sorted())
+      let program = try soleFolder(named: version, in: products.appendingPathComponent("programs"))
+        .appendingPathComponent(name).path
+      if !FileManager.default.fileExists(atPath: program) {
+        try link([object.path] + compilation.linkedObjects, to: program)
       }
-      try FileSystem.rename(draft, to: program)
       return program
     }
   }
 
-  /// The folder for what is built from these inputs. It replaces that of earlier inputs.
-  private func productsFolder(for inputs: [String]) throws -> URL {
-    let parent = course.hidden.appendingPathComponent("build/\(week.week)-tests")
-    let products = parent.appendingPathComponent(Self.digest(of: inputs))
-    if !FileManager.default.fileExists(atPath: products.path) {
-      for folder in [parent, products] { try FileManager.default.makeEmptyFolder(at: folder) }
-    }
-    return products
+  private func sources() throws -> [String: Data] {
+    try SourceFiles.all(in: folder).filter { $0.hasSuffix(layout.sourceSuffix) }
+      .reduce(into: [:]) { $0[$1] = try Data(contentsOf: folder.appendingPathComponent($1)) }
   }
 
-  private func compile(_ paths: some Sequence<String>, _ options: [String]) throws {
-    let command = [
-      try Toolchain.current().usersCompiler.path, "-swift-version", "6", "-package-name", week.week,
-      "-DDEBUG",
-      "-whole-module-optimization", "-parse-as-library",
+  /// Brings the modules' objects up to date, which they are unless the program came from the cache. Returns a digest of each interface.
+  private func compileModules(_ compilation: WeekCompilation, digests: [String: UInt64]) throws -> [String] {
+    let products = course.folder.appendingPathComponent(BuildJob.products(of: week, .debug))
+    let built = BuiltSources(products: products, digests: digests)
+    if !built.isCurrent {
+      try compilation.prepare(in: course)
+      try built.removeOutdatedObjects()
+      try compilation.moduleCommands.forEach(run)
+      // After an edit during the build, it is not known which version was compiled.
+      if try sources().mapValues({ stableHash($0) }) == digests { try built.noteBuilt() }
+    }
+    return try week.modules.map {
+      SHA256.hexadecimal(try Data(contentsOf: products.appendingPathComponent($0 + ".swiftmodule")))
+    }
+  }
+
+  private func compileTests(_ paths: some Sequence<String>, with compilation: WeekCompilation, to object: URL)
+    throws
+  {
+    let main = object.deletingLastPathComponent().appendingPathComponent("LabTests.swift")
+    try Data(Self.entryPoint.utf8).write(to: main)
+    let files = paths.sorted().map { folder.appendingPathComponent($0).path } + [main.path]
+    let draft = object.path + ".partial"
+    let options = [
+      "-gnone", "-whole-module-optimization", "-parse-as-library", "-module-name", "VisibleTests",
     ]
-    let files = paths.sorted().map { folder.appendingPathComponent($0).path }
+    try run(compilation.common + options + files + ["-c", "-o", draft])
+    try FileSystem.rename(draft, to: object.path)
+  }
+
+  private func link(_ objects: [String], to program: String) throws {
+    let draft = program + ".partial"
+    let command = objects + ["-o", draft]
+    // lld is faster. If it fails, the default linker decides and reports.
+    let isLinked = try Toolchain.current().hasLLD && (try? run(command + ["-use-ld=lld"])) != nil
+    if !isLinked { try run(command) }
+    try FileSystem.rename(draft, to: program)
+  }
+
+  /// The folder for what is built from these inputs.
+  private func productsFolder(for inputs: [String]) throws -> URL {
+    try soleFolder(
+      named: Self.digest(of: inputs), in: course.hidden.appendingPathComponent("build/\(week.week)-tests"))
+  }
+
+  /// A folder that replaces all others in its parent.
+  private func soleFolder(named name: String, in parent: URL) throws -> URL {
+    let child = parent.appendingPathComponent(name)
+    if !FileManager.default.fileExists(atPath: child.path) {
+      for folder in [parent, child] { try FileManager.default.makeEmptyFolder(at: folder) }
+    }
+    return child
+  }
+
+  private func run(_ arguments: [String]) throws {
     let log = try Tool.memoryFile()
-    guard try Tool.run(command + options + files, printingTo: log) else {
+    guard try Tool.run([Toolchain.current().usersCompiler.path] + arguments, printingTo: log) else {
       throw BuildFailure(errors: BuildLog(text: try Tool.text(of: log), folder: folder).errors)
     }
   }

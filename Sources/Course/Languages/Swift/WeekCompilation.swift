@@ -10,6 +10,8 @@ struct WeekCompilation {
   let configuration: BuildConfiguration
   /// The paths of the sources in the week's package: `Sources/Raft/Raft.swift`.
   let sources: [String]
+  /// Those of them that are in the folder of replacements.
+  let replaced: [String]
   let labKit: CompiledLabKit
   /// The course's folder, as the compiler sees it.
   let place: String
@@ -52,7 +54,7 @@ struct WeekCompilation {
       for source in sources(of: module) {
         guard let object = Self.object(of: source) else { continue }
         let stem = "\(products)/\(object.dropLast(2))"
-        map["\(place)/\(suite.week)/\(source)"] = [
+        map[path(of: source)] = [
           "object": "\(stem).o", "swift-dependencies": "\(stem).swiftdeps", "diagnostics": "\(stem).dia",
         ]
       }
@@ -62,37 +64,49 @@ struct WeekCompilation {
     }
   }
 
-  /// The commands, in order, without the compiler's own path.
-  var commands: [[String]] {
-    var commands: [[String]] = []
-    for module in suite.modules {
-      commands.append(
-        common + [
-          "-module-name", module, "-parse-as-library", "-emit-module", "-emit-module-path",
-          "\(products)/\(module).swiftmodule", "-output-file-map", "\(products)/\(module).json", "-c",
-        ]
-          + (configuration == .debug
-            ? ["-incremental", "-enable-batch-mode"] : ["-whole-module-optimization", "-num-threads", jobs])
-          + paths(of: module))
+  /// The commands that compile the week's own modules, in order, without the compiler's own path.
+  var moduleCommands: [[String]] {
+    // The visible tests are linked with the unoptimised objects.
+    let options =
+      configuration == .debug
+      ? ["-incremental", "-enable-batch-mode", "-enable-testing"]
+      : ["-whole-module-optimization", "-num-threads", jobs]
+    return suite.modules.map { module in
+      common + [
+        "-module-name", module, "-parse-as-library", "-emit-module", "-emit-module-path",
+        "\(products)/\(module).swiftmodule", "-output-file-map", "\(products)/\(module).json", "-c",
+      ] + options + paths(of: module)
     }
-    var objects = objects
+  }
+
+  /// The command that compiles the entry point, and links the program.
+  var programCommand: [String] {
     // The driver puts each module's types there, for a debugger to find.
-    if configuration == .debug { objects += suite.modules.map { "\($0).o" } }
-    let linked =
-      objects.map { "\(products)/\($0)" } + labKit.objects.map { "\(place)/\(labKit.path)/\($0)" }
-    commands.append(
-      common + ["-module-name", String(suite.product.map { $0 == "-" ? "_" : $0 })]
-        + paths(of: suite.product) + linked + ["-o", "\(products)/\(suite.product)"])
-    return commands
+    let types = configuration == .debug ? suite.modules.map { "\(products)/\($0).o" } : []
+    return common + ["-module-name", String(suite.product.map { $0 == "-" ? "_" : $0 })]
+      + paths(of: suite.product)
+      + types + linkedObjects + ["-o", "\(products)/\(suite.product)"]
+  }
+
+  /// The paths of the object files of the week's modules and of LabKit.
+  var linkedObjects: [String] {
+    objects.map { "\(products)/\($0)" } + labKit.objects.map { "\(place)/\(labKit.path)/\($0)" }
   }
 
   private var jobs: String { "\(ProcessInfo.processInfo.activeProcessorCount)" }
 
   private func paths(of module: String) -> [String] {
-    sources(of: module).map { "\(place)/\(suite.week)/\($0)" }
+    sources(of: module).map(path)
   }
 
-  private var common: [String] {
+  private func path(of source: String) -> String {
+    let folder =
+      replaced.contains(source) ? "\(products)/\(BuildJob.replacementsFolder)" : "\(place)/\(suite.week)"
+    return "\(folder)/\(source)"
+  }
+
+  /// The options of every command.
+  var common: [String] {
     [
       "-swift-version", "6", "-package-name", suite.week,
       configuration == .debug ? "-g" : "-gline-tables-only", "-j", jobs, "-I", products, "-I",

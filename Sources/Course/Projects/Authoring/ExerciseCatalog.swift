@@ -7,13 +7,6 @@ import TerminalOutput
 
 /// The exercises of a class, and those that came with `lab`.
 package struct ExerciseCatalog: Sendable {
-  /// Whether the checks of a class's own exercises run.
-  package enum Access: Sendable, Equatable {
-    case run
-    /// Only the manifests are read. The text says why, to a user who tries to run the checks.
-    case read(Text)
-  }
-
   /// An installed exercise that one of the class replaces.
   package struct Replacement: Sendable {
     /// The name of the installed exercise.
@@ -48,7 +41,9 @@ package struct ExerciseCatalog: Sendable {
   }
 
   /// Reads the exercises. One of the class replaces an installed one that has the same name or a stage with the same id.
-  package mutating func load(_ classFolder: ClassFolder?, access: Access, beside weeks: [Suite]) {
+  ///
+  /// - Parameter runsChecks: Whether the checks of the class's trusted exercises may run. Of all others, only the manifests are read.
+  package mutating func load(_ classFolder: ClassFolder?, runsChecks: Bool, beside weeks: [Suite]) {
     let own = classFolder?.exercises ?? []
     let ownNames = own.map(\.lastPathComponent)
     let allInstalled = Self.folders(in: ExerciseFolder.installedParent)
@@ -58,11 +53,11 @@ package struct ExerciseCatalog: Sendable {
     suites = []
     problems = [:]
     changed = []
-    let ownSuites = own.compactMap { suite(at: $0, access: access) }
+    let ownSuites = own.compactMap { suite(at: $0, runsChecks: runsChecks) }
     // A broken copy of an exercise must not take the stages of the original.
     let working = ownSuites.filter { problems[$0.week] == nil }
     let broken = ownSuites.filter { problems[$0.week] != nil }
-    for suite in working + broken + installed.compactMap({ suite(at: $0, access: .run) }) {
+    for suite in working + broken + installed.compactMap({ suite(at: $0, runsChecks: true) }) {
       do { try add(suite, beside: weeks) } catch {
         problems[suite.week] = problems[suite.week] ?? Text(describing: error)
       }
@@ -70,28 +65,28 @@ package struct ExerciseCatalog: Sendable {
     suites.sort { $0.week < $1.week }
   }
 
-  private mutating func suite(at url: URL, access: Access) -> Suite? {
+  private mutating func suite(at url: URL, runsChecks: Bool) -> Suite? {
     do { try Self.validate(name: url.lastPathComponent) } catch {
       problems[url.lastPathComponent] = Text(describing: error)
       return nil
     }
     var folder = ExerciseFolder(url)
-    switch access {
-    case .run:
+    let refusal = ExerciseTrust.refusal(of: folder)
+    if runsChecks, refusal == nil {
       do { return try runnableSuite(of: folder) } catch { folder.problem = Text(describing: error) }
       problems[folder.name] = folder.problem
       return ExerciseManifest(storedIn: folder).map { Suite(folder, $0) }
-    case .read(let reason):
-      problems[folder.name] = folder.problem
-      folder.problem = folder.problem ?? reason
-      guard let manifest = ExerciseManifest(storedIn: folder) else {
-        problems[folder.name] = folder.problem
-        return nil
-      }
-      if !manifest.isCurrent(in: folder) { changed.append(folder.name) }
-      Language.addCatalogs(in: url)
-      return Suite(folder, manifest)
     }
+    problems[folder.name] = folder.problem
+    folder.problem =
+      refusal ?? folder.problem ?? "its manifest is missing or damaged. Running lab verify on it writes one"
+    guard let manifest = ExerciseManifest(storedIn: folder) else {
+      problems[folder.name] = folder.problem
+      return nil
+    }
+    if !manifest.isCurrent(in: folder) { changed.append(folder.name) }
+    Language.addCatalogs(in: url)
+    return Suite(folder, manifest)
   }
 
   private mutating func runnableSuite(of folder: ExerciseFolder) throws -> Suite {
@@ -128,6 +123,11 @@ package struct ExerciseCatalog: Sendable {
 
 extension Suite {
   fileprivate var names: [String] { [week] + stages.map(\.id) }
+
+  /// Whether a word in small letters is its name, its number, its title or its folder.
+  package func isCalled(_ word: String) -> Bool {
+    [week, title.english.lowercased(), folder.lowercased()].contains(word) || week == "week" + word
+  }
 
   /// Whether it or one of its stages is called so, in any letter case.
   package func has(name: String) -> Bool { names.contains { $0.lowercased() == name.lowercased() } }

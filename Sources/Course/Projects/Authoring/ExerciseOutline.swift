@@ -1,5 +1,6 @@
 import Curriculum
 @_spi(Checker) import LabKit
+import Languages
 import Platform
 import Runner
 
@@ -23,8 +24,6 @@ package struct ExerciseOutline {
   package private(set) var programs: [(name: String, location: String)] = []
   /// The same for those that no scenario runs.
   package private(set) var unusedPrograms: [(name: String, location: String)] = []
-  /// Whether scenarios have crashes or partitions, and the author has not said how long these may last.
-  package let lacksOutages: Bool
   private let folder: ExerciseFolder
   private let manifest: ExerciseManifest
 
@@ -33,9 +32,6 @@ package struct ExerciseOutline {
     self.folder = folder
     manifest = try ExerciseManifest(of: folder)
     let scenarios = manifest.scenarios
-    lacksOutages =
-      scenarios.allSatisfy { $0.outageSeconds == nil }
-      && scenarios.flatMap(\.plan.faults).contains { ["crash", "partition"].contains($0) }
     guard case .locations(let locations, let declared) = try CheckProcess(folder).ask(.locations),
       locations.count == manifest.checks.count
     else { throw LabError("the checks of \(folder.name) do not match their manifest") }
@@ -52,6 +48,18 @@ package struct ExerciseOutline {
       else { continue }
       add(model.requirement.id, model.requirement.title.english, at: location, in: own)
     }
+  }
+
+  /// Nil unless scenarios have crashes or partitions, and the author has not said how long these may last.
+  package var outageProblem: Text? {
+    let hasOutages = manifest.scenarios.flatMap(\.plan.faults).contains {
+      ["crash", "partition"].contains($0)
+    }
+    guard hasOutages, manifest.scenarios.allSatisfy({ $0.outageSeconds == nil }) else { return nil }
+    return """
+      \(path(CheckProgram.mainFile)): say how long a crash or a partition may last. Add outage_ms=120_000 to \
+      Exercise(...), which finds code that gives up after a timeout, or outage_ms=0 for a few seconds only.
+      """
   }
 
   /// Whether two clients sent equal requests in a scenario whose history has retries.

@@ -18,7 +18,7 @@ package enum ExerciseTemplate {
     return Set(try lines(of: "Hints/XA.md").filter { !$0.isEmpty && !$0.hasPrefix("#") })
   }
 
-  /// Writes it into a class's folder under a new name, and returns its suite. It never changes existing files.
+  /// Writes it into a class's folder under a new name, trusts it, and returns its suite. It never changes existing files.
   package static func write(
     named name: String, from repository: URL, in classFolder: URL, languages: [any ProgrammingLanguage],
     beside suites: [Suite]
@@ -47,7 +47,9 @@ package enum ExerciseTemplate {
         let text = try renamed(String(contentsOf: source.appendingPathComponent(path), encoding: .utf8))
         try Course.writeWhole(Data(text.utf8), to: target.appendingPathComponent(renamed(path)))
       }
-      return try Suite(ExerciseFolder(target))
+      let suite = try Suite(ExerciseFolder(target))
+      try ExerciseTrust.give(to: target)
+      return suite
     } catch {
       try? files.removeItem(at: target)
       throw UsageError(Text(describing: error))

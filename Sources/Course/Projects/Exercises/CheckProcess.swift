@@ -51,6 +51,11 @@ final class CheckPool: Sendable {
 
   init(_ folder: ExerciseFolder) { self.folder = folder }
 
+  /// The answer of each process. No run may be in progress.
+  func askAll(_ question: CheckQuestion) throws -> [CheckAnswer] {
+    try idle.withLock { $0 }.map { try $0.ask(question) }
+  }
+
   func withProcess<Value>(_ body: (CheckProcess) throws -> Value) throws -> Value {
     let checks = try idle.withLock { $0.popLast() } ?? CheckProcess(folder)
     OneProcessor.share(with: checks.process)

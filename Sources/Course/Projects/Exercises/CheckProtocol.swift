@@ -7,7 +7,7 @@ enum CheckQuestion: Encodable {
   /// The first question. The folder has the data files. Answered with `manifest`.
   case load(name: String, paths: [String], sources: [String], folder: String)
   /// Starts a run, and abandons a check of the previous one that is still waiting.
-  case begin(scenario: String, nodes: Int, seed: Int, hasOutage: Bool)
+  case begin(scenario: String, nodes: Int, seed: Int, hasOutage: Bool, languageID: String)
   /// Answered with `send` or `done`.
   case turn(RunState, ProjectTurn)
   /// Runs the invariants. The operation of an output is 0.
@@ -27,11 +27,13 @@ enum CheckQuestion: Encodable {
   /// A provided node's event, as the node protocol frames it. Answered with `result`.
   case event(node: Int, frame: [UInt8])
   /// A request, reply or output. Answered with `description`, or `done` if it is none of these.
-  case describe(program: String, body: [UInt8])
+  case describe(program: String, body: [UInt8], languageID: String)
   /// Answered with `locations`.
   case locations
   /// Answered with `global` if the runs so far have changed a global variable, or else with `done`.
   case state
+  /// Answered with `files`.
+  case files
 }
 
 /// What `lab` itself knows about a run.
@@ -52,6 +54,8 @@ enum CheckAnswer: Decodable {
   case violation(CheckFinding)
   /// A node has sent something that the contract does not allow.
   case malformed(node: Int, found: String?, expected: String)
+  /// The nodes have produced so many messages, replies and outputs that the checks cannot examine them.
+  case overloaded(events: Int)
   case action(CheckAction)
   case history([ProjectHistoryEntry?])
   case result([UInt8])
@@ -61,6 +65,8 @@ enum CheckAnswer: Decodable {
   /// The file and line of each check, in the manifest's order.
   case locations(checks: [String], programs: [ProgramLocation])
   case global(name: String, location: String)
+  /// The paths of the files that the public checks have opened or imported so far, and those of the private checks.
+  case files(public: [String], private: [String])
 }
 
 /// The file and line at which a program is declared, and those of its check of the history.

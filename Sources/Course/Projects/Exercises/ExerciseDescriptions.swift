@@ -5,10 +5,15 @@ import Runner
 /// Has the process of the checks describe requests, replies and outputs, because only it knows their types.
 struct ExerciseDescriptions: TraceDescriptions {
   let pool: CheckPool
+  var languageID: String = ""
+
+  func written(in languageID: String) -> any TraceDescriptions {
+    ExerciseDescriptions(pool: pool, languageID: languageID)
+  }
 
   func request(_ body: [UInt8], in program: String) -> RequestDescription? {
     let name = ExerciseProgram(id: program)?.roles[0].name ?? ""
-    let question = CheckQuestion.describe(program: name, body: body)
+    let question = CheckQuestion.describe(program: name, body: body, languageID: languageID)
     guard
       case .description(let text, let key, let mergesRetries)? = try? pool.withProcess({
         try $0.ask(question)

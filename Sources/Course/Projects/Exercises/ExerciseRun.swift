@@ -34,7 +34,9 @@ struct ExerciseRun {
   func perform() throws {
     let seed = Int(truncatingIfNeeded: Mixing.combine(trial.seed, stableHash("checks")))
     try checks.ask(
-      .begin(scenario: scenario.id, nodes: trial.nodeCount, seed: seed, hasOutage: trial.isExtended))
+      .begin(
+        scenario: scenario.id, nodes: trial.nodeCount, seed: seed, hasOutage: trial.isExtended,
+        languageID: trial.languageID))
     checks.beginObserving()
     if let network = scenario.network { trial.commandAlways(.control(.setNetwork(network))) }
     let handOver = try trial.always {

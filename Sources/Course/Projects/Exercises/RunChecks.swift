@@ -53,6 +53,12 @@ final class RunChecks: ClientCode {
       throw Violation(
         Self.contract, seen: "n\(node) sent \(value), but the contract allows only \(expected) here.",
         nodes: [NodeID(node)])
+    case .overloaded(let events):
+      throw Violation(
+        MessageStorm.requirement,
+        seen:
+          "Your nodes produced \(events) messages, replies and outputs, which is more than the checks can examine."
+      )
     case let answer: return answer
     }
   }

@@ -13,8 +13,8 @@ extension Suite {
     self.init(folder, manifest)
   }
 
-  init(_ folder: ExerciseFolder, _ manifest: ExerciseManifest) {
-    let pool = CheckPool(folder)
+  init(_ folder: ExerciseFolder, _ manifest: ExerciseManifest, pool: CheckPool? = nil) {
+    let pool = pool ?? CheckPool(folder)
     let stages = manifest.stages.map { declared in
       let scenarios = manifest.scenarios.filter { $0.stage == declared.id }
       var stage = Stage(

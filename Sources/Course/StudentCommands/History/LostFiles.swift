@@ -66,6 +66,14 @@ package struct LostFiles {
 
   /// Names the files, and the commands that bring them back.
   package var lines: [Text] {
+    let links = missing.filter {
+      (try? FileManager.default.destinationOfSymbolicLink(atPath: history.folder.path + "/" + $0)) != nil
+    }
+    if let link = links.first {
+      return [
+        "\(Screen.harmless(history.shownPath(link))) is a symbolic link, which neither lab nor the grader follows. Put the file itself there."
+      ]
+    }
     let names: [Text] =
       missing.map { "\(Screen.harmless(history.shownPath($0))) is missing." }
       + emptied.map { "\(Screen.harmless(history.shownPath($0))) has been emptied." }
@@ -78,11 +86,12 @@ package struct LostFiles {
   /// The commands that bring a stored version back.
   package var commands: [Text] {
     var lines: [Text] = []
-    if let lastPass, let pass = lastPass.passes.last {
-      lines.append("To get back the code that passed \(pass.text): lab restore \(lastPass.number)")
-    }
+    // This one undoes the least, so it comes first.
     if let latest, latest != lastPass {
       lines.append("To get back your latest complete code: lab restore \(latest.number)")
+    }
+    if let lastPass, let pass = lastPass.passes.last {
+      lines.append("To get back the code that passed \(pass.text): lab restore \(lastPass.number)")
     }
     return lines
   }

@@ -1,10 +1,11 @@
+import CourseFolder
 import Foundation
 import Platform
 import ProgressDatabase
 
 extension SourceHistory {
   /// What a restore did.
-  package struct Restoration {
+  package struct Restoration: Codable {
     /// The number of the version that has the files from before.
     package let undo: Int64
     /// The paths of the files that were replaced or added.
@@ -13,32 +14,54 @@ extension SourceHistory {
     package let removed: [String]
   }
 
-  /// Makes the unit's source files those of a version; nil if they are already.
+  /// Makes the unit's source files these ones, or only the one with a path; nil if they are already.
   ///
   /// The present files are stored first, and all new ones are written before any is replaced. So a full disk changes
   /// nothing, and after a kill, each file is in one of two stored versions.
-  package func restore(_ version: SourceVersion) throws -> Restoration? {
-    precondition(version.week == week)
-    return try FileLock.holding(course.hidden.appendingPathComponent("restore.lock").path) {
-      let wanted = try store.sources(of: version)
+  package func restore(_ files: [String: Data], only path: String? = nil) throws -> Restoration? {
+    try FileLock.holding(course.hidden.appendingPathComponent("restore.lock").path) {
+      removeDrafts(of: interruptedRestoration)
       let present = try presentFiles()
+      let wanted = path == nil ? files : present.merging(files.filter { $0.key == path }) { $1 }
       guard wanted != present else { return nil }
       let changed = wanted.filter { present[$0.key] != $0.value }
       for path in changed.keys.sorted() { try requireReplaceable(path) }
       // Trimming could remove the version that an interrupted restore needs again.
       let undo = try store.storeSources(present, week: week, isTested: false, trimmingTo: nil)
 
-      defer { for path in changed.keys { try? FileManager.default.removeItem(at: draft(of: path)) } }
+      let removed = present.keys.filter { wanted[$0] == nil }.sorted()
+      let restoration = Restoration(undo: undo, written: changed.keys.sorted(), removed: removed)
+      try Course.writeWhole(JSONEncoder().encode(restoration), to: journal)
+      defer { removeDrafts(of: restoration) }
       for (path, content) in changed { try writeDraft(content, of: path) }
       for path in changed.keys {
         let file = folder.appendingPathComponent(path)
         try NotWritable.writing(file) { try FileSystem.rename(draft(of: path).path, to: file.path) }
       }
-      let removed = present.keys.filter { wanted[$0] == nil }.sorted()
       for file in removed.map(folder.appendingPathComponent) {
         try NotWritable.writing(file) { try FileManager.default.removeItem(at: file) }
       }
-      return Restoration(undo: undo, written: changed.keys.sorted(), removed: removed)
+      return restoration
+    }
+  }
+
+  /// Says so if a restore was killed before it had replaced all files.
+  package var interruptionWarning: Text? {
+    interruptedRestoration.map {
+      "lab restore was interrupted, so \(week)/ may mix two versions. Repeat it, or go back: lab restore \($0.undo)"
+    }
+  }
+
+  /// It exists while a restore changes files.
+  private var journal: URL { course.hidden.appendingPathComponent("restoring-\(week).json") }
+
+  private var interruptedRestoration: Restoration? {
+    try? JSONDecoder().decode(Restoration.self, from: Data(contentsOf: journal))
+  }
+
+  private func removeDrafts(of restoration: Restoration?) {
+    for file in (restoration?.written ?? []).map(draft) + [journal] {
+      try? FileManager.default.removeItem(at: file)
     }
   }
 

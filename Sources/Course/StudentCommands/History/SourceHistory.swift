@@ -4,6 +4,7 @@ import Foundation
 import Languages
 import Platform
 import ProgressDatabase
+import TerminalOutput
 
 /// A unit's source files on the disk, and their earlier versions in the progress database.
 package struct SourceHistory {
@@ -31,12 +32,14 @@ package struct SourceHistory {
   package func presentFiles() throws -> [String: Data] {
     guard FileManager.default.fileExists(atPath: folder.path) else { return [:] }
     let paths = try SourceFiles.all(in: folder.resolvingSymlinksInPath()).filter(Self.isCode)
-    let size = try paths.reduce(0) {
-      try $0 + FileStatus(atPath: folder.appendingPathComponent($1).path).size
+    let sizes = try paths.map {
+      (path: $0, bytes: try FileStatus(atPath: folder.appendingPathComponent($0).path).size)
     }
-    guard size <= Self.maxVersionBytes else {
+    if sizes.map(\.bytes).reduce(0, +) > Self.maxVersionBytes,
+      let largest = sizes.max(by: { $0.bytes < $1.bytes })
+    {
       throw UsageError(
-        "\(week)/ has more than \(Self.maxVersionBytes / 1_000_000) MB of code, which is too much for lab diff and lab restore"
+        "\(week)/ has more than \(Self.maxVersionBytes / 1_000_000) MB of code, which is too much for lab diff and lab restore. The largest file is \(shownPath(largest.path))"
       )
     }
     return try paths.reduce(into: [:]) { $0[$1] = try Data(contentsOf: folder.appendingPathComponent($1)) }
@@ -51,6 +54,22 @@ package struct SourceHistory {
       throw LabError("version \(number) was not stored")
     }
     return version
+  }
+
+  /// The code and the tests of a unit's starter, by their paths.
+  package static func starterFiles(of suite: Suite) throws -> [String: Data] {
+    try Starter(suite).files.filter { isCode($0.name) }.reduce(into: [:]) { $0[$1.name] = $1.contents }
+  }
+
+  /// The version from which one file is restored: the latest that has it if it is missing, and else the last pass.
+  package func version(toRestore path: String) throws -> SourceVersion? {
+    guard try presentFiles()[path, default: Data()].isEmpty else {
+      return try store.lastPassingVersion(week: week)
+    }
+    let versions = try store.sourceVersions(week: week)
+    guard let latest = try versions.first(where: { try store.sourceSizes(of: $0)[path, default: 0] > 0 })
+    else { throw UsageError("no stored version has the file \(Screen.harmless(shownPath(path)))") }
+    return latest
   }
 
   /// In any programming language, because a version can be older than a change of the language.

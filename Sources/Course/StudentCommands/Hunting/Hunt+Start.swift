@@ -17,7 +17,9 @@ extension Hunt {
   /// Copies the student's code, plants a bug that a stage catches, and shows its failure.
   package static func start(_ stage: Stage, of suite: Suite, in owner: Course, seed: UInt64) throws {
     let histories = try ProgressStore(file: owner.database).scenarioHistories(week: suite.week)
-    guard stage.scenarios.allSatisfy({ ScenarioStatus($0, histories: histories)?.outcome == .passed }) else {
+    let present = ResultKey(presentOf: suite, in: owner)
+    let verdicts = stage.scenarios.map { ScenarioStatus($0, histories: histories, present: present) }
+    guard verdicts.allSatisfy({ $0?.outcome == .passed }) else {
       throw UsageError("a hunt starts from code that passes its stage. First pass: lab test \(stage.id)")
     }
     let earlier = all(of: owner)

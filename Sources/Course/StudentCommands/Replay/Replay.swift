@@ -17,7 +17,7 @@ package struct Replay {
     /// The long form of the failure screen.
     case story
     case handler(event: Int, isUnfolded: Bool)
-    case field(FieldQuery)
+    case field(FieldQuery, isUnfolded: Bool)
     case steps(from: Int?)
     /// How to stop a debugger at an event, or else where the run fails.
     case debugger(event: Int?)
@@ -44,12 +44,14 @@ package struct Replay {
   /// Builds the student's current code, and returns how the run ends with it.
   package func run(_ failure: RecordedFailure, in course: Course) throws -> SuiteRunner.SeedResult {
     let debug = if case .debugger = view { true } else { false }
-    // Only optimised code decides whether a handler is too slow.
-    let isTimed = failure.outcome == .hung && !debug
-    let program = try WeekBuild(failure.suite, in: course, isTimed ? .release : .debug).build()
+    // Only optimised code decides whether a handler is too slow. A question about the run does not wait for it.
+    let tiers = try failure.outcome == .hung && !debug ? TieredBuild(failure.suite, in: course) : nil
+    if !view.isQuestion { _ = tiers?.awaitOptimised() }
+    let program = try tiers?.unoptimised ?? WeekBuild(failure.suite, in: course).build()
     // A debugger needs all nodes in one process.
     let isApart = try !debug && ProgressStore(file: course.database).wasFoundApart(failure: failure.number)
-    let runner = SuiteRunner(program: program, baseSeed: failure.seed, mode: .student(isApart: isApart))
+    let runner = SuiteRunner(
+      program: program, baseSeed: failure.seed, mode: .student(isApart: isApart), tiers: tiers)
     var failure = failure
     // The code may have changed, and then it is due its full time.
     let recorded = failure.alterations
@@ -88,10 +90,11 @@ package struct Replay {
       page = try pictures.keep(picture, result, failure.alterations, failure: failure.number)
     }
     try list(result, of: failure)
-    let questions = ReplayQuestions(failure: failure, picture: picture)
+    let questions = ReplayQuestions(
+      failure: failure, picture: picture, sources: course.sourceLocator(of: failure.suite))
     switch view {
     case .handler(let event, let isUnfolded): try questions.showHandler(at: event, isUnfolded: isUnfolded)
-    case .field(let query): try questions.showHistory(of: query)
+    case .field(let query, let isUnfolded): try questions.showHistory(of: query, isUnfolded: isUnfolded)
     case .steps(let start): try walk(failure, runner, result, picture, from: start.map(questions.event))
     case .comparison: try contrast(failure, runner, result, picture)
     case .debugger(let event):

@@ -8,6 +8,7 @@ struct ReplayQuestions {
   let failure: RecordedFailure
   /// Nil if the run is too long to inspect.
   let picture: RunPicture?
+  let sources: SourceLocator
 
   private var commands: ReplayCommands { ReplayCommands(failure: failure.number, isWhole: failure.isWhole) }
 
@@ -22,13 +23,15 @@ struct ReplayQuestions {
 
   func showHandler(at number: Int, isUnfolded: Bool) throws {
     let page = try HandlerPage(
-      of: event(number), in: inspected(), columns: Screen.storyColumns(), isUnfolded: isUnfolded)
+      of: event(number), in: inspected(), columns: Screen.storyColumns(), isUnfolded: isUnfolded,
+      sources: sources)
     warnIfUnrepeatable()
     Screen.say(page.lines(endingWith: commands, event: number))
   }
 
-  func showHistory(of query: FieldQuery) throws {
-    let page = FieldPage(of: query, in: try inspected(), columns: Screen.storyColumns())
+  func showHistory(of query: FieldQuery, isUnfolded: Bool) throws {
+    let page = FieldPage(
+      of: query, in: try inspected(), columns: Screen.storyColumns(), isUnfolded: isUnfolded)
     if let problem = page.problem { throw UsageError("--field: " + Screen.harmless(problem)) }
     warnIfUnrepeatable()
     Screen.say(page.lines(endingWith: commands))

@@ -60,7 +60,7 @@ extension StepRun {
     -> Findings?
   {
     let earlierPasses = try recorder.passesOnTheseSources()
-    // They are recorded again, because other sources may have a later verdict.
+    // They are recorded again, so that this run has the results that it reports.
     var results = stage.scenarios.compactMap { earlierPasses[$0.id] }
     for result in results { try recorder.record(result, in: stage) }
     var showsRows = false

@@ -58,6 +58,9 @@ package struct StepRun {
       return .done
     }
     if let ending = try showDamage(in: findings, store) { return ending }
+    if findings.hasCrashed, try test.currentAgenda().status(of: stage)?.hasEverPassed == true {
+      return try showCrashOfPassedStage(findings.first, store)
+    }
     if !listed.isEmpty { try store.recordStep(findings.first.step.number, of: steps.count, stage: stage.id) }
     let position = listed.isEmpty ? nil : try store.stepPosition(in: stage.id)
     view.lastFailure(findings.first, at: position).save(test.suite, in: course)
@@ -71,6 +74,20 @@ package struct StepRun {
       if !isWatched { view.showCommands(after: findings.first.failure) }
     }
     return .open(state: position?.text ?? Text(verbatim: stage.id), findings.first)
+  }
+
+  /// The first step that meets a crash rarely has its cause, so no step is shown or recorded.
+  private func showCrashOfPassedStage(_ finding: StepChecker.Finding, _ store: ProgressStore) throws -> Ending
+  {
+    view.lastFailure(finding, at: nil).save(test.suite, in: test.course)
+    if explains {
+      try explain(finding)
+    } else {
+      view.showVerdict(finding.failure)
+      view.showEarlierPass(try store.lastPassingVersion(week: test.suite.week, stage: stage.id), at: nil)
+      if !isWatched { view.showCommands(after: finding.failure) }
+    }
+    return .open(state: Text(verbatim: stage.id), finding)
   }
 
   /// Shows a lost file or a broken prerequisite. The step that fails because of it would mislead, so it is not recorded.
@@ -98,6 +115,7 @@ package struct StepRun {
       run.names = [result.scenario.id]
       run.baseSeed = result.failingSeed ?? StepChecker.baseSeed
       run.seeds = result.failingSeed == nil ? nil : 1
+      run.isQuick = result.isUnconfirmedHang
       _ = try run.perform(on: screen)
     case .visibleTest(let name, let message):
       let replay = VisibleTestReplay(test: name, of: finding.step, in: stage, test.suite, test.course)

@@ -72,6 +72,9 @@ struct StepScreen {
     if case .scenario(let result) = failure, result.outcome == .labError {
       return Screen.say("This is an error in lab, not in your code. Type: lab doctor")
     }
+    if case .scenario(let result) = failure, let advice = Advice.onUnconfirmedHang(result) {
+      Screen.say(advice)
+    }
     showCommands()
   }
 
@@ -93,13 +96,19 @@ struct StepScreen {
 
   /// The failure's first sentence, and the innermost line of the student's code if the program crashed.
   func showVerdict(_ failure: StepChecker.Failure) {
-    var lines = Screen.harmless(verdict(failure)).localized.split(separator: "\n")
+    var text = Screen.harmless(verdict(failure)).localized
+    if case .scenario(let result) = failure, result.outcome == .crashed {
+      text = sources.quoting(in: text, columns: columns)
+    }
+    var lines = text.split(separator: "\n")
     var frame: ArraySlice<Substring> = []
     if case .scenario(let result) = failure, let place = result.trapLocation,
       let index = lines.indices.dropFirst().last(where: { lines[$0].hasSuffix(place) })
     {
       frame = lines[index...].prefix(1) + lines[(index + 1)...].prefix(1).filter { $0.hasPrefix("    ") }
       lines = [lines[0]]
+    } else if lines.count > 1, lines[1].hasPrefix("    ") {
+      frame = [lines.remove(at: 1)]
     }
     say(lines.joined(separator: " "), maxLines: Self.maxVerdictLines)
     for line in frame { say(String(line), maxLines: 2) }

@@ -41,6 +41,7 @@ struct VisibleTestReplay {
     }
     var story = stories.first { $0.picture?.violation.wrongStep != nil } ?? stories[0]
     story.again = nil
+    story.showsRequests = true
     story.sources = course.sourceLocator(of: suite)
     story.pictureFile = try story.picture.map(FailurePictures(course: course).keepPageOfStep)
     return story
@@ -56,7 +57,7 @@ struct VisibleTestReplay {
   private func violation(_ kind: Violation.Kind, _ message: Text) -> Violation {
     let requirement = Requirement(
       "step-test", stage: stage.id, kind: kind, title: Text(verbatim: step.plainTitle),
-      source: "step \(step.number)", sentence: "Step \(step.number) is done when this test passes.")
+      source: "step \(step.number)", sentence: "")
     let named = message.english.matches(of: /\bn([1-9])(?![0-9])/.wordBoundaryKind(.simple)).compactMap {
       Int($0.1)
     }

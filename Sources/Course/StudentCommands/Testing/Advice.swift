@@ -107,3 +107,11 @@ enum Advice {
     return short.contains(next.stage.id) ? advice : advice + "\n" + next.invitation
   }
 }
+
+extension Advice {
+  /// Nil unless a handler has hung only in unoptimised code.
+  static func onUnconfirmedHang(_ result: ScenarioResult) -> Text? {
+    guard result.isUnconfirmedHang else { return nil }
+    return "If that handler is only slow, optimised code may pass: lab test \(result.scenario.id)"
+  }
+}

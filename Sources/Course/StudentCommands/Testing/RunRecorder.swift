@@ -18,7 +18,6 @@ package final class RunRecorder {
   private let seed: UInt64
   private let isApart: Bool
   private var sourceDigest: String
-  /// Tells builds of `lab`, and versions of an exercise, apart.
   private let checksDigest: String
   private let history: SourceHistory
   /// The number of the tested sources in the history; nil if they are not stored.
@@ -45,9 +44,8 @@ package final class RunRecorder {
       NewRun(
         week: suite.week, arguments: names.joined(separator: " "), seed: seed,
         mode: isApart ? "apart" : "together", sourceDigest: sourceDigest, labVersion: CourseVersion.lab))
-    checksDigest =
-      try String(ProgramIdentity.of(programAt: CurrentProcess.executable.path), radix: 16)
-      + (suite.exercise?.digest ?? "")
+    checksDigest = try ResultKey.checksDigest(of: suite)
+    try store.recordDigests(sources: sourceDigest, checks: checksDigest, run: run)
     history = SourceHistory(of: suite.week, in: course, store: store)
     try store.recordPlace(week: suite.week)
     try storeSources()
@@ -80,11 +78,13 @@ package final class RunRecorder {
 
   /// By id, the scenarios that have passed with all their seeds on these sources and checks.
   func passesOnTheseSources() throws -> [String: ScenarioResult] {
-    let seeds = try store.passedSeeds(week: suite.week, sources: sourceDigest, checks: checksDigest)
+    let key = ResultKey(sources: sourceDigest, checks: checksDigest)
+    let histories = try store.scenarioHistories(week: suite.week).filter { $0.key == key }
     return suite.stages.flatMap(\.scenarios).reduce(into: [:]) { results, scenario in
-      guard let count = seeds[scenario.id], count >= scenario.ordinarySeeds else { return }
+      guard let verdict = ScenarioStatus.all(of: scenario, in: histories).first, verdict.outcome == .passed
+      else { return }
       results[scenario.id] = ScenarioResult(scenario: scenario, outcome: .passed)
-      results[scenario.id]?.seedsRun = count
+      results[scenario.id]?.seedsRun = verdict.seedsPassed
     }
   }
 
@@ -95,6 +95,7 @@ package final class RunRecorder {
     // A scenario with very few seeds has run them all, so its record would change the points.
     let hasAllSeeds = result.seedsRun >= result.scenario.ordinarySeeds || result.pooled != nil
     if result.isProvisional, hasAllSeeds, result.seedToShow == nil { return }
+    if result.isUnconfirmedHang { return try recordFailure(result) }
     try store.record(ScenarioRecord(result, in: stage), run: run)
     // Other seeds may have passed with the same sources.
     if result.failingSeed != nil, let version { try store.removePass(ofStage: stage.id, version: version) }
@@ -164,11 +165,11 @@ package final class RunRecorder {
 
   func abandon() throws { try store.abandonRun(run) }
 
-  /// By scenario, the verdict that still stands.
+  /// By scenario, the latest verdict on any code.
   func earlierVerdicts() throws -> [String: ScenarioStatus] {
     let histories = try store.scenarioHistories(week: suite.week)
     return suite.stages.flatMap(\.scenarios).reduce(into: [:]) { verdicts, scenario in
-      verdicts[scenario.id] = ScenarioStatus(scenario, histories: histories)
+      verdicts[scenario.id] = ScenarioStatus.all(of: scenario, in: histories).first
     }
   }
 }

@@ -179,6 +179,9 @@ package struct TestRun {
     if Interrupt.isDeferred, report.shrunk != nil, let number = story?.failure {
       return "Shrinking was interrupted. To continue it: lab replay \(number)"
     }
+    if let advice = report.mainFailure(explained: story).flatMap({ Advice.onUnconfirmedHang($0.result) }) {
+      return advice
+    }
     if isQuick, report.outcome == .passed {
       let selection = names.isEmpty ? suite.week : names.joined(separator: " ")
       return isContinued

@@ -48,7 +48,7 @@ public struct SubmissionForm: Sendable, Equatable {
       case (.hours, .english) where isAnswered:
         "This is an estimate from your test runs. Correct it if it is wrong."
       case (.hours, .korean) where isAnswered: "lab이 실행 기록으로 어림한 시간입니다. 실제와 다르면 고칩니다."
-      case (.author, .english): "Your id in this class. With it, your file is yours whatever it is called."
+      case (.author, .english): "Your id in this class. It identifies you, even if the file is renamed."
       case (.author, .korean): "이 수업에서 쓰는 학번을 적습니다. 파일 이름이 바뀌어도 누구의 제출물인지 알 수 있습니다."
       case (.collaborators, .english): "Whom did you discuss your solution with? \"Nobody\" is an answer."
       case (.tools, .english):

@@ -9,7 +9,9 @@ final class ExerciseFindings {
   private(set) var hasFailed: Bool = false
   private var warningCount: Int = 0
 
-  /// Prints what keeps the checks from being shown strong. It does not change the exit code.
+  var hasWarnings: Bool { warningCount > 0 }
+
+  /// Prints what keeps the checks from being shown strong.
   func warn(_ message: String) {
     warningCount += 1
     Screen.warn(Text(verbatim: message))

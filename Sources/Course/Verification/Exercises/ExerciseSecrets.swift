@@ -5,20 +5,8 @@ import Languages
 import Localization
 import Platform
 
-/// Looks for an exercise's solution and private checks among the files that students get.
+/// Looks for an exercise's solution and private files among the files that students get.
 package struct ExerciseSecrets {
-  private struct Secret {
-    let path: String
-    let lines: [Substring]
-    /// The lines that the file's public version lacks.
-    let ownLines: Set<Substring>
-
-    /// An editor's recovery file is rarely an exact copy.
-    func isMostly(in other: [Substring]) -> Bool {
-      ownLines.count >= 4 && 4 * ownLines.intersection(other).count >= 3 * ownLines.count
-    }
-  }
-
   private let exercise: ExerciseFolder
   /// The lines of each file that is handed out, by its path.
   private var handedOut: [String: [Substring]] = [:]
@@ -28,23 +16,36 @@ package struct ExerciseSecrets {
   /// Reads the files that students get.
   package init(of exercise: ExerciseFolder) throws {
     self.exercise = exercise
-    attachments = try exercise.imagePaths() + exercise.dataFiles.keys
+    attachments = try exercise.imagePaths() + exercise.publicDataPaths
     for path in try exercise.publicPaths() { handedOut[path] = try lines(of: path) }
   }
 
   /// A sentence for each file that gives a secret away.
   package func leaks() throws -> [Text] {
-    let secrets = try solutionSecrets() + otherSecrets()
-    return handedOut.sorted { $0.key < $1.key }.compactMap { path, lines in
-      // A hint may quote the solution on purpose.
-      let isPage = path.hasSuffix(".md")
-      guard let secret = secrets.first(where: { $0.lines == lines || (!isPage && $0.isMostly(in: lines)) })
-      else {
-        return nil
-      }
-      return
-        "\(shown(path)) has the content of \(secret.path), and students would get it. Move or change that file."
+    let contents = handedOut.mapValues(Secret.Content.init)
+    let solutions = try ProgrammingLanguages.all.map(solution)
+    let privateFiles = try exercise.privatePaths.map { path in
+      Secret(path: path, lines: try lines(of: path), known: handedOut[CheckProgram.mainFile, default: []])
     }
+    let patches = try ["mutants", "variants", "shortcuts", "steps", "step-mutants"].flatMap(paths).map {
+      Secret(path: $0, lines: try lines(of: $0))
+    }
+    // An editor's recovery file is rarely an exact copy. Private data may well be a part of the public data.
+    let code = solutions.flatMap(\.files) + privateFiles.filter { exercise.sources[$0.path] != nil }
+    let all = solutions.flatMap(\.files) + privateFiles + patches
+
+    var copied: [String: String] = [:]
+    for (path, content) in contents {
+      let quotable = isPage(path) ? privateFiles : code.filter { !$0.isShort }
+      let secret = all.first { $0.isCopied(by: content) } ?? quotable.first { $0.isMostly(in: [content]) }
+      copied[path] = secret?.path
+    }
+    let copies = copied.sorted { $0.key < $1.key }.map { path, secret -> Text in
+      "\(shown(path)) has the content of \(secret), and students would get it. Move or change that file."
+    }
+    let otherPages = contents.filter { isPage($0.key) && !isMarked($0.key) && copied[$0.key] == nil }
+    let quotable = solutions.flatMap { $0.files.filter { !$0.isShort } + [$0.whole] }
+    return copies + quotations(of: quotable, in: otherPages)
   }
 
   /// A warning about the files that are neither code, pages, images nor the checks' data, if there are any.
@@ -60,33 +61,45 @@ package struct ExerciseSecrets {
       + Text(verbatim: unknown.map { "\n  " + shown($0) }.joined())
   }
 
-  private func solutionSecrets() throws -> [Secret] {
-    try ProgrammingLanguages.all.flatMap { language -> [Secret] in
-      let files = try paths(in: "solution/" + language.id).map { path in
-        let lines = try lines(of: path)
-        let starter = handedOut["starter" + path.trimmingPrefix("solution"), default: []]
-        return Secret(path: path, lines: lines, ownLines: Set(lines).subtracting(starter))
-      }.filter { !$0.lines.isEmpty }
-      // A solution may repeat files of the starter. If it has no others, the starter is the solution.
-      let changed = files.filter { !$0.ownLines.isEmpty }
-      return changed.isEmpty ? files : changed
+  /// A sentence for each page that has most of a solution's file, alone or together with other pages.
+  private func quotations(of secrets: [Secret], in pages: [String: Secret.Content]) -> [Text] {
+    var quoted: [String: String] = [:]
+    for secret in secrets where secret.isMostly(in: Array(pages.values)) {
+      let sufficient = pages.filter { secret.isMostly(in: [$0.value]) }
+      let quoting = sufficient.isEmpty ? pages.filter { secret.isPartly(in: $0.value) } : sufficient
+      quoted.merge(quoting.mapValues { _ in secret.path }) { first, _ in first }
+    }
+    return quoted.sorted { $0.key < $1.key }.map { page, secret in
+      """
+      \(shown(page)) quotes \(secret), and students would get it. Remove that code. If they should see it, add \
+      this line to the page: \(PageRenderer.solutionMarker)
+      """
     }
   }
 
-  private func otherSecrets() throws -> [Secret] {
-    var secrets = try ["mutants", "variants", "shortcuts", "steps", "step-mutants"].flatMap(paths).map {
-      Secret(path: $0, lines: try lines(of: $0), ownLines: [])
+  /// The files that a solution changes, and all of them as one text.
+  private func solution(in language: any ProgrammingLanguage) throws -> (files: [Secret], whole: Secret) {
+    let folder = "solution/" + language.id
+    let files = try paths(in: folder).map { path in
+      let starter = handedOut["starter" + path.trimmingPrefix("solution"), default: []]
+      return (path: path, lines: try lines(of: path), starter: starter)
     }
-    if exercise.hasPrivateChecks {
-      let lines = try lines(of: CheckProgram.privateFile)
-      let ownLines = Set(lines).subtracting(handedOut[CheckProgram.mainFile, default: []])
-      secrets.append(Secret(path: CheckProgram.privateFile, lines: lines, ownLines: ownLines))
+    // A solution may repeat files of the starter. If it has no others, the starter is the solution.
+    let changed = files.filter { !Set($0.lines).isSubset(of: $0.starter) }
+    let secrets = (changed.isEmpty ? files : changed).map {
+      Secret(path: $0.path, lines: $0.lines, known: $0.starter)
     }
-    return secrets.filter { !$0.lines.isEmpty }
+    return (secrets, Secret(path: folder, lines: files.flatMap(\.lines), known: files.flatMap(\.starter)))
   }
 
-  private func paths(in folder: String) -> [String] {
-    ((try? SourceFiles.all(in: exercise.url.appendingPathComponent(folder))) ?? []).map { folder + "/" + $0 }
+  private func isPage(_ path: String) -> Bool { path.hasSuffix(".md") }
+
+  private func isMarked(_ page: String) -> Bool {
+    handedOut[page, default: []].contains(PageRenderer.solutionMarker[...])
+  }
+
+  private func paths(in folder: String) throws -> [String] {
+    try SourceFiles.all(in: exercise.url.appendingPathComponent(folder)).map { folder + "/" + $0 }
   }
 
   private func lines(of path: String) throws -> [Substring] {

@@ -20,13 +20,10 @@ struct ExerciseWeaknesses {
   }
 
   func warnings(_ outline: ExerciseOutline) throws -> [String] {
-    let outages =
-      "no crash or partition lasts longer than a few seconds, so code that gives up after a timeout passes. "
-      + "In \(exercise.shownPath)/\(CheckProgram.mainFile), add outage_ms=120_000 to Exercise(...)."
     let unused = outline.unusedPrograms.map {
       "\($0.location): no scenario runs \"\($0.name)\". To run programs together, use exercise.roles(...)."
     }
-    return try unused + stagesWithoutShortcut() + (outline.lacksOutages ? [outages] : []) + staleHints()
+    return try unused + stagesWithoutShortcut() + staleHints()
       + brokenLinks() + ignoredFiles()
   }
 

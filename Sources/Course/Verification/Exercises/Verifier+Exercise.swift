@@ -28,6 +28,7 @@ extension Verifier {
   {
     guard let exercise = suite.exercise else { return }
     let outline = try ExerciseOutline(of: exercise)
+    if let problem = outline.outageProblem { throw UsageError(problem) }
     let findings = ExerciseFindings()
     var caught: [(suite: Suite, mutants: [CourseProgram])] = []
     var results: [ScenarioResult] = []
@@ -46,7 +47,7 @@ extension Verifier {
       }
       try findings.attempt { try verifyLimits(suite, base, findings) }
     }
-    try findings.attempt { try verifySecrets(of: suite, findings) }
+    try findings.attempt { try verifySecrets(of: suite.written(in: languages[0]), findings) }
     for (suite, mutants) in caught {
       try probeUnbrokenChecks(of: outline, with: mutants, suite, base, findings)
     }
@@ -55,10 +56,13 @@ extension Verifier {
         "\(check.location): no mutant or shortcut broke \"\(check.title)\", so it may never fail.")
     }
     let warnings = try ExerciseWeaknesses(of: suite, exercise).warnings(outline)
-    try (warnings + Self.equalRequestsWarning(results) + omissions(of: suite, languages)).forEach(
-      findings.warn)
+    (warnings + Self.equalRequestsWarning(results)).forEach(findings.warn)
+    // The user has asked for a partial run, so what it leaves out is not a weakness.
+    let isWeak = findings.hasWarnings
+    try omissions(of: suite, languages).forEach(findings.warn)
     Screen.say("\n" + findings.conclusion(about: suite.week))
     if findings.hasFailed { throw VerificationFailure() }
+    if isWeak { throw VerificationUndecided() }
     Screen.say("To look for bugs that no check notices: lab verify \(suite.week) --generate 20")
   }
 
@@ -118,7 +122,8 @@ extension Verifier {
     guard let exercise = suite.exercise, !exercise.isInstalled else { return }
     let secrets = try ExerciseSecrets(of: exercise)
     if let warning = secrets.unknownFilesWarning { findings.warn(warning.english) }
-    try report("students get no copy of the solution or of the private checks", problems: secrets.leaks())
+    let problems = try secrets.leaks() + ExerciseTrial(of: exercise).misplacedFiles(in: suite.language)
+    try report("students get no copy of the solution or of the private checks", problems: problems)
   }
 
   private func verifyRepetition(_ suite: Suite, _ base: UInt64) throws {
@@ -141,12 +146,18 @@ extension Verifier {
   private func verifyStarter(_ suite: Suite, _ base: UInt64) throws {
     let course = try SolutionCourse.make(suite, replacingSourcesWith: [:])
     let runner = SuiteRunner(program: try WeekBuild(suite, in: course).build(), baseSeed: base)
-    let problems = try scenarios(for: nil, suite).compactMap { scenario -> Text? in
+    try report(
+      "the starter passes no scenario", problems: Self.starterProblems(in: scenarios(for: nil, suite), runner)
+    )
+  }
+
+  /// A sentence for each scenario that the starter does not fail.
+  static func starterProblems(in scenarios: [Scenario], _ runner: SuiteRunner) -> [Text] {
+    scenarios.compactMap { scenario in
       let result = runner.run(scenario)
-      if result.outcome == .labError { return "with the starter, " + Self.failure(result) }
+      if result.outcome == .labError { return "with the starter, " + failure(result) }
       return result.outcome == .passed ? "the starter passes \(scenario.id), so its points are free" : nil
     }
-    try report("the starter passes no scenario", problems: problems)
   }
 
   private func verifyHandout(_ suite: Suite, _: UInt64) throws {

@@ -1,8 +1,13 @@
+import Checkers
+import LabKit
+
 /// What led to a violation.
 extension RunPicture {
   /// A diagram shows at first so many of the ranked events, with the senders of their messages.
   private static let maxKeyEvents: Int = 20
   private static let minKeyScore: Int = 20
+  /// Data that is removed more often comes and goes routinely.
+  private static let maxRemovals: Int = 3
   private static let stateColumns: Int = 300
 
   /// Finds the violation's past, the nodes' state and a stopped timer, and ranks the events.
@@ -13,10 +18,14 @@ extension RunPicture {
     violation.past = past()
     noise = FieldNoise(events, subjects: subjects)
     let end = RunEnd(self)
-    if violation.wrongStep == nil, let stopped = end.stoppedTimer(testingWith: experiments) {
+    if violation.wrongStep == nil,
+      let stopped = end.stoppedTimer(testingWith: experiments) ?? end.postponedTimer()
+    {
       violation.findings = [stopped.text]
       violation.timerStop = stopped.event
     }
+    violation.removal = firstRemovalOfSubject()
+    violation.ignored = lastIgnoredMessage()
     let state = end.state(columns: Self.stateColumns)
     violation.state = state.isEmpty ? nil : state
     let ranked = EventRanking(self, Evidence(end), without: ignored).events
@@ -36,8 +45,34 @@ extension RunPicture {
     let witness = violation.brokenStep?.witness.map { $0 - eventsLeftOut }
     let marked = [violation.wrongStep, violation.timerStop, violation.failingEvent, witness].compactMap(
       \.self)
-    let all = marked.filter(events.indices.contains) + (violation.cited ?? []).sorted(by: >)
+    let suspects = [violation.removal, violation.ignored].compactMap(\.self)
+    let all = marked.filter(events.indices.contains) + (violation.cited ?? []).sorted(by: >) + suspects
     return all.grouped(by: \.self).map { $0[0] }
+  }
+
+  private func firstRemovalOfSubject() -> Int? {
+    // Nodes remove a key or a member from their bookkeeping all the time, but an order or a value exists only once.
+    let items = subjects.filter { [.order, .value].contains($0.kind) }
+    guard violation.wrongStep == nil, !items.isEmpty else { return nil }
+    func hasItem(_ value: InspectedValue?) -> Bool {
+      items.contains { $0.occurs(in: value ?? .empty, named: "") }
+    }
+    let writes = events[...lastRelevantEvent].filter { $0.kind != .start && isHandledByStudent($0) }
+      .map { (event: $0, changes: subjectChanges(of: $0)) }.filter { !$0.changes.isEmpty }
+    let removals = writes.filter { write in
+      write.changes.contains { hasItem($0.before) } && !write.changes.contains { hasItem($0.after) }
+    }
+    // Among replicas, one that drops its copy may have handed it over.
+    let hasOneHolder = Set(writes.map(\.event.node)).count == 1
+    return hasOneHolder && removals.count <= Self.maxRemovals ? removals.first?.event.id : nil
+  }
+
+  private func lastIgnoredMessage() -> Int? {
+    guard facts.kind == .progress, violation.wrongStep == nil, violation.timerStop == nil,
+      let stuck = facts.blamedNodes?.first,
+      let last = events.last(where: { $0.node == stuck && $0.kind == .receive })
+    else { return nil }
+    return last.isInspected == true && last.effects.isEmpty && last.fieldChanges.isEmpty ? last.id : nil
   }
 
   /// What happened before the violation in the order of causes.

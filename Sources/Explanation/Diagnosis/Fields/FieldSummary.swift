@@ -6,7 +6,7 @@ package enum FieldSummary {
   private static let maxCandidates: Int = 30
   /// A value that must be cut shorter says nothing.
   private static let minValueColumns: Int = 30
-  /// Longer numbers are hashes or random identifiers, whose last digits tell them apart.
+  /// The digits of a longer fraction are mostly rounding errors.
   private static let maxDigits: Int = 9
 
   /// As many changes as fit, preferring the first. With `marksAdditions` false, they read as a state.
@@ -73,7 +73,7 @@ package enum FieldSummary {
     }.joined(separator: "; ")
   }
 
-  /// The text with only the end of each very long number, and only the start of a long fraction.
+  /// The text with only the start of each long fraction. Integers keep their digits.
   package static func abbreviated(_ text: String) -> String {
     guard text.utf8.count > maxDigits else { return text }
     var (result, digits) = ([UInt8](), 0)
@@ -82,8 +82,7 @@ package enum FieldSummary {
       if !isDigit, digits > maxDigits {
         let start = result.count - digits
         let isFraction = result[..<start].last == UInt8(ascii: ".")
-        result.replaceSubrange(
-          isFraction ? start + 3..<result.count : start..<result.count - 4, with: "…".utf8)
+        if isFraction { result.replaceSubrange(start + 3..<result.count, with: "…".utf8) }
       }
       digits = isDigit ? digits + 1 : 0
       result.append(byte)

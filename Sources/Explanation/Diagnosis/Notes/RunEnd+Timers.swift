@@ -3,7 +3,7 @@ import Checkers
 /// Timers that stopped.
 extension RunEnd {
   /// What became of one timer of one node.
-  private struct TimerHistory {
+  private struct TimerEnd {
     enum End { case pending, fired, cancelled, crashed }
 
     let node: Int
@@ -15,6 +15,7 @@ extension RunEnd {
   }
 
   private static let maxTestedTimers: Int = 3
+  private static let minMissedFirings: Int = 3
 
   /// A timer that stopped permanently, if keeping it running prevents the failure.
   func stoppedTimer(testingWith experiments: Experiments) -> (text: Text, event: Int)? {
@@ -47,12 +48,30 @@ extension RunEnd {
       }
     let others = distinct.filter { $0.name == name && $0.end == timer.end && $0.node != node }.map(\.node)
     if !others.isEmpty { text += " (also on \(names(others)))" }
-    text += ". " + "The run gets past this failure if that timer keeps running."
+    text += ". " + "lab repeated the run with that timer kept running, and this failure did not occur."
     return (text, timer.event)
   }
 
+  /// A timer of a stuck node that cannot fire, because each time it is reset before its delay has passed.
+  func postponedTimer() -> (text: Text, event: Int)? {
+    // An election timer is meant to be reset like that.
+    guard isStuck, picture.facts.kind == .progress, !picture.facts.explainer.needsTimer else { return nil }
+    for node in suspects where states[node]?.isUp == true {
+      let own = handlers.filter { $0.node == node }
+      for timer in timers(of: node) where timer.end == .pending {
+        guard let state = TimerHistory(of: timer.name, in: own).states[node], let last = state.resets.last
+        else { continue }
+        let overdue = microseconds - state.startMicroseconds - Self.minMissedFirings * state.delayMicroseconds
+        if overdue >= Self.minSilenceMicroseconds, state.resets.count >= Self.minMissedFirings {
+          return (state.summary, last.event)
+        }
+      }
+    }
+    return nil
+  }
+
   /// Whether another timer of the node has since sent what this one last sent.
-  private func isReplaced(_ timer: TimerHistory) -> Bool {
+  private func isReplaced(_ timer: TimerEnd) -> Bool {
     func sends(_ event: RunPicture.Event) -> Set<String?> { Set(event.sends.map(\.label)) }
     let last = picture.events[timer.event]
     guard timer.end == .fired, !last.sends.isEmpty else { return false }
@@ -68,10 +87,10 @@ extension RunEnd {
   }
 
   /// A node's timers, the most recently changed first.
-  private func timers(of node: Int) -> [TimerHistory] {
-    var timers: [String: TimerHistory] = [:]
+  private func timers(of node: Int) -> [TimerEnd] {
+    var timers: [String: TimerEnd] = [:]
     for event in handlers where event.node == node {
-      func finish(_ name: String, _ end: TimerHistory.End) {
+      func finish(_ name: String, _ end: TimerEnd.End) {
         guard timers[name]?.end == .pending else { return }
         timers[name]?.end = end
         timers[name]?.event = event.id
@@ -83,7 +102,7 @@ extension RunEnd {
         if effect.kind == .cancelTimer { finish(name, .cancelled) }
         guard effect.kind == .setTimer else { continue }
 
-        timers[name] = TimerHistory(
+        timers[name] = TimerEnd(
           node: node, name: name, delay: effect.delayMicroseconds ?? 0, event: event.id)
       }
     }

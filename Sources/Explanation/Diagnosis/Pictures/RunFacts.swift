@@ -132,7 +132,7 @@ public struct RunFacts: Codable, Sendable, Hashable {
       descriptions: descriptions)
     kind = violation?.kind
     heading = violation?.requirement.heading == property ? nil : violation?.requirement.heading
-    rule = violation?.requirement.sentence
+    rule = (violation?.requirement.sentence).flatMap { $0.english.isEmpty ? nil : $0 }
     (requirementId, requirementStage) = (violation?.requirement.id, violation?.requirement.stage)
     (expected, subjects) = (violation?.expected, violation?.subjects)
     probeMicroseconds = result.probeMicroseconds

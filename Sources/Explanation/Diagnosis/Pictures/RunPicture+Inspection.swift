@@ -1,4 +1,5 @@
 import LabKit
+import Localization
 import Runner
 
 /// Adds to a picture what was seen inside the nodes.
@@ -32,8 +33,29 @@ extension RunPicture {
     events[event].lines = lines.map { table.add($0, keepsInput: events[event].message == nil) }
   }
 
+  /// A key that is not there may just not have been written yet. Beside one that is not read, it suggests a typo.
+  private mutating func attach(lookups: [String], of disk: InspectedValue, to event: Int) {
+    let stored = disk.children.map(\.key)
+    let missing = lookups.filter { !stored.contains($0) }
+    guard !missing.isEmpty else { return }
+    func list(_ keys: [String]) -> Text {
+      Text(fromProgram: keys.map { "\"\($0)\"" }.joined(separator: ", "))
+    }
+    let unread = stored.filter { !lookups.contains($0) }
+    if unread.isEmpty {
+      events[event].missingKeys = list(missing)
+    } else {
+      events[event].notes.append(
+        "start looked in vain for \(list(missing)), and did not read \(list(unread)) on the disk")
+    }
+  }
+
   private mutating func attach(_ contents: InspectedValue, toMessage message: Int) {
-    let value = contents.payload
+    var value = contents.payload
+    // A message that wraps a request or a reply is named after it, so the name is not repeated.
+    if let wrapped = value.children.first?.value, wrapped.text == messages[message].label + "(" {
+      value.children.replaceSubrange(...0, with: wrapped.children)
+    }
     guard !value.children.isEmpty else { return }
     messages[message].value = value
     messages[message].contents = value.text(columns: Self.maxMessageColumns)
@@ -63,6 +85,7 @@ extension RunPicture {
       let id = own[handler.number - leftOut - 1]
       events[id].isInspected = true
       events[id].notes += handler.warnings ?? []
+      if events[id].boot ?? 1 > 1 { attach(lookups: handler.lookups ?? [], of: contents.disk, to: id) }
       attach(input: handler.input, lines: handler.lines, to: id, &table)
       if !handler.fields.isEmpty {
         events[id].allFieldChanges = before.changes(to: contents.fields)

@@ -106,6 +106,8 @@ public struct RunPicture: Codable, Sendable, Hashable {
     @Unstored var allDiskChanges: [ValueChange]? = nil
     /// What it means in the week's protocol.
     @Unstored package var meaning: EventMeaning? = nil
+    /// The keys that a restart has looked for in vain, unless a note names them.
+    @Unstored package var missingKeys: Text? = nil
     /// Whether a crash came before the handler's last effect.
     @Unstored package var isInterrupted: Bool? = nil
     /// Whether the handler's changes are known.
@@ -244,6 +246,10 @@ public struct RunPicture: Codable, Sendable, Hashable {
     public var event: Int?
     /// The last event of each node concerned.
     public var lastEvents: [Int] = []
+    /// The first handler that has removed the data that the violation is about.
+    public var removal: Int?
+    /// The last message that a stuck node has received, if it has ignored it.
+    public var ignored: Int?
     /// The events that the evidence speaks of; nil if it names none.
     public var named: [Int]?
     /// The events that happened before it in the order of causes, itself among them: earlier ones of the same node, and

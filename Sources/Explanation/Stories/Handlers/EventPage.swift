@@ -7,6 +7,8 @@ struct EventPage {
   let columns: Int
   /// How many changes of fields, and of the disk, are listed.
   var maxChanges: Int = 12
+  /// How many printed lines are listed.
+  var maxPrints: Int = 12
 
   private static let maxInputLines: Int = 24
   private static let maxEffectLines: Int = 5
@@ -25,7 +27,11 @@ struct EventPage {
         ))
     }
     lines += code ?? []
-    lines += (event.prints ?? []).flatMap { wrapped("  print: " + $0, .green) }
+    lines += (event.prints ?? []).folded(toCount: maxPrints) {
+      wrapped("  print: " + $0, .green)
+    } gap: {
+      row("  ⋮ \($0.count) more printed lines")
+    }
     lines += changes(of: event, isBrief: code != nil) + effects(of: event, showsCallers: code == nil)
     let broken = picture.violation.wrongStep == event.id ? picture.violation.findings : nil
     for note in event.notes + (broken ?? []) { lines += wrapped("  ! " + note.localized, .red) }
@@ -56,6 +62,7 @@ struct EventPage {
         disk.children.isEmpty
           ? "the disk is empty" : "on the disk: " + Text(verbatim: disk.text(columns: room))
       ]
+      if let keys = event.missingKeys { details.append("start looked in vain for \(keys)") }
     }
     return StoryLine.wrapped(words, columns: columns, indent: "  ", atMost: Self.maxInputLines, colour(event))
       + details.flatMap {
@@ -136,7 +143,7 @@ struct EventPage {
     } else if picture.violation.event == event.id {
       parts.append("✘ VIOLATED HERE: \(picture.facts.headline)")
     } else if let place = picture.violation.decisive.firstIndex(of: event.id) {
-      parts.append("decisive, \(place + 1) of \(picture.violation.decisive.count)")
+      parts.append("key event \(place + 1) of \(picture.violation.decisive.count)")
     } else if picture.violation.past.contains(event.id) {
       parts.append("led to the violation")
     }

@@ -37,14 +37,15 @@ public struct RunWalk: Sendable {
         : picture.events[(position + 1)...].first { $0.node == node }?.id
       return move(
         to: later,
-        orSay: isDecisiveOnly ? "n\(node) has no later decisive event" : "n\(node) has no later event",
+        orSay: isDecisiveOnly ? "n\(node) has no later key event" : "n\(node) has no later event",
         columns)
     case .nextDecisive:
       return move(
-        to: picture.violation.decisive.first { $0 > position }, orSay: "no later event is decisive", columns)
+        to: picture.violation.decisive.first { $0 > position }, orSay: "there is no later key event", columns)
     case .previousDecisive:
       return move(
-        to: picture.violation.decisive.last { $0 < position }, orSay: "no earlier event is decisive", columns)
+        to: picture.violation.decisive.last { $0 < position }, orSay: "there is no earlier key event", columns
+      )
     case .violation: return move(to: picture.violation.event, orSay: "this run has no violation", columns)
     case .firstFault: return move(to: firstFault, orSay: "this run has no injected fault", columns)
     case .event(let number):
@@ -69,7 +70,7 @@ public struct RunWalk: Sendable {
       return [
         StoryLine(
           isDecisiveOnly
-            ? "only decisive events from now on: \(picture.violation.decisive.count) of \(picture.events.count)"
+            ? "only key events from now on: \(picture.violation.decisive.count) of \(picture.events.count)"
             : "all events again", .yellow)
       ]
     case .pending: return pendingLines(columns)

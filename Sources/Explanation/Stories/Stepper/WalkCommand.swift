@@ -97,8 +97,8 @@ public enum WalkCommand: Sendable, Hashable {
   /// The commands, a line each.
   public static let helpLines: [Text] = [
     "n, Enter, space  the next event            b       back",
-    "d                the next decisive event   D       the one before",
-    "1 … 9            the next event of a node  o       decisive events only",
+    "d                the next key event        D       the one before",
+    "1 … 9            the next event of a node  o       key events only",
     "f                the first fault           v       the violation",
     "g NUMBER         go to an event            /TEXT   find a text; / finds it again",
     "g 1203 ms        go to a time              s NODE  a node's fields and disk",

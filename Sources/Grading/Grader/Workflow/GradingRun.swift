@@ -152,7 +152,7 @@ package struct GradingRun {
       "To grade anyway, use --unsandboxed. Every result is then marked as unsandboxed."
   ) throws {
     do { _ = try SandboxProbe.check() } catch let error as SandboxError {
-      if case .addressSpace = error { throw UsageError("\(error).\n\(SandboxRemedy.advice(for: error))") }
+      if let repair = SandboxRemedy.repair(for: error) { throw UsageError("\(error).\n\(repair)") }
       throw UsageError(
         """
         \(error).

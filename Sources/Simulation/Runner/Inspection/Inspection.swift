@@ -34,6 +34,8 @@ public struct Inspection: Sendable, Codable {
     public internal(set) var warnings: [Text]?
     /// The message that it received, if a provided node sent that.
     public internal(set) var input: InspectedValue?
+    /// The disk keys that it looked up, if it is a start.
+    public internal(set) var lookups: [String]?
     /// The lines that it ran; nil if they were not recorded.
     public internal(set) var lines: ExecutedLines?
   }
@@ -42,6 +44,8 @@ public struct Inspection: Sendable, Codable {
   static let frameTag: UInt8 = 30
   /// The first byte of the frame with a provided node's message.
   static let inputFrameTag: UInt8 = 36
+  /// The first byte of the frame with the disk keys that a start has looked up.
+  static let lookupsFrameTag: UInt8 = 37
 
   /// In the order in which each process ran them.
   public var handlers: [Handler] = []

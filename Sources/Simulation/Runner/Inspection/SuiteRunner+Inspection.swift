@@ -29,7 +29,8 @@ extension SuiteRunner {
         atMost: Self.maxInspectedHandlers)
     }
     for attempt in 1...attempts {
-      let again = forAttempt(attempt).inspect(
+      // The stack of optimised code may lack the student's functions.
+      let again = (isHung ? unoptimised : self).forAttempt(attempt).inspect(
         scenario, seed: seed, alterations: alterations, from: first, lines: recorded, expectsHang: isHung)
       guard again.outcome == result.outcome else { continue }
       if isHung, again.diagnosis == nil, attempt < attempts { continue }

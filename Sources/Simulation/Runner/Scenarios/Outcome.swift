@@ -53,8 +53,8 @@ public enum Outcome: String, Sendable, Codable, CaseIterable {
     }
   }
 
-  /// Whether a run that ends like this can be shrunk.
-  package var isShrinkable: Bool { [.failed, .crashed, .hung].contains(self) }
+  /// Whether a run that ends like this is shrunk. Each try of a hang would have to wait for the time limit.
+  package var isShrinkable: Bool { [.failed, .crashed].contains(self) }
 
   /// What several outcomes come to.
   ///

@@ -51,6 +51,8 @@ public struct ScenarioResult: Sendable {
   public var hasFaults: Bool = false
   /// Where two runs of the failing seed part, if it is not deterministic.
   public var parting: TraceDivergence?
+  /// Whether only unoptimised code has hung. That is not yet a verdict, because the grader runs optimised code.
+  package var isUnconfirmedHang: Bool = false
   /// What costs no points and should be known: a hint at the order of a set, or at seeds that were left out.
   public var remark: Text?
   /// Whether the student's code called `print`.

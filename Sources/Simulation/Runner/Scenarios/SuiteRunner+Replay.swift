@@ -34,7 +34,6 @@ extension SuiteRunner {
   package func makePool(worker: Int, shrinking outcome: Outcome) -> ProcessPool {
     let pool = makePool(worker: worker)
     pool.previewsTrace = outcome.isEndOfProgram
-    if outcome == .hung { pool.scrutiny = .impatient }
     return pool
   }
 
@@ -63,15 +62,14 @@ extension SuiteRunner {
   /// The seed runs again as it did before, together or apart, because a mistake may show elsewhere in the other mode. Nil if
   /// it does not come to the same end.
   ///
-  /// - Parameter isDetailed: Whether to record message details and source lines, and to find out if a handler that hung is slow
-  ///   or endless, which takes some seconds.
+  /// - Parameter isDetailed: Whether to record message details and source lines.
   package func lastHandler(
     of scenario: Scenario, seed: UInt64, outcome: Outcome, _ alterations: Alterations = .none,
     isDetailed: Bool = false
   ) -> (words: Text, run: SeedResult)? {
     let pool = makePool()
     pool.previewsTrace = true
-    if isDetailed { pool.scrutiny = outcome == .hung ? .timing : .recording }
+    if isDetailed, outcome != .hung { pool.scrutiny = .recording }
     let again = runSeed(
       scenario, seed, pool, recording: isDetailed ? .traceWithSources : .trace, alterations: alterations)
     guard again.outcome == outcome, let records = try? TraceText.records(again.trace, of: scenario),
@@ -81,6 +79,6 @@ extension SuiteRunner {
       again.endedInHandler
       ? "\nThe handler: \(last.text), at \(last.time) of virtual time"
       : "\nThe last event before that: \(last.text), at \(last.time) of virtual time"
-    return (handler + (again.diagnosis.map { "\n" + $0 } ?? ""), again)
+    return (handler, again)
   }
 }

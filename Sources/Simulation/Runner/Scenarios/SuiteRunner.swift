@@ -17,6 +17,7 @@ public struct SuiteRunner: Sendable {
   /// Keeps programs running from one scenario to the next.
   private let kept: KeptPools?
   private var zygotes = Zygotes()
+  private var knownHangs = KnownHangs()
   /// Asked between seeds, on any thread. Once it is true, results are incomplete and must be discarded.
   package var isCancelled: @Sendable () -> Bool = { false }
   private let seedEnded: (@Sendable (_ count: Int) -> Void)?
@@ -47,6 +48,7 @@ public struct SuiteRunner: Sendable {
     var runner = SuiteRunner(
       program: program, runtime: runtime, baseSeed: baseSeed, mode: mode, workers: workers, tiers: tiers)
     runner.zygotes = zygotes
+    runner.knownHangs = knownHangs
     runner.isCancelled = isCancelled
     return runner
   }
@@ -119,8 +121,11 @@ public struct SuiteRunner: Sendable {
   }
 
   /// Runs the seeds that remain in a queue, or those of them whose number is below `limit`.
+  ///
+  /// - Parameter isImpatient: Whether a handler of the unoptimised build counts as hung after a fraction of its time.
   package func run(
-    _ queue: SeedQueue, below limit: Int = .max, until deadline: SuspendingClock.Instant? = nil
+    _ queue: SeedQueue, below limit: Int = .max, until deadline: SuspendingClock.Instant? = nil,
+    isImpatient: Bool = false
   ) {
     let (scenario, started) = (queue.scenario, SuspendingClock.now)
     let workers = min(workers, queue.remaining, limit)
@@ -134,6 +139,7 @@ public struct SuiteRunner: Sendable {
         }
         guard let number = queue.next(below: limit) else { break }
         if pool.program != bestProgram { pool = makePool(worker: worker) }
+        if isImpatient, pool.program == program { pool.scrutiny = .impatient }
         let seed = scenario.seed(number, base: baseSeed)
         var allowance = whole
         allowance?.processorSeconds -= queue.usedProcessorSeconds
@@ -216,6 +222,8 @@ public struct SuiteRunner: Sendable {
     var trial: Trial?
     var together: TogetherWorld?
     var processes: [HostedProcess] = []
+    let repeatable = isApart || alterations != .none ? nil : KnownHangs.Run(scenario: scenario.id, seed: seed)
+    var earlierCalls: Int?
     func inspection() -> Inspection? {
       guard case .inspection = pool.scrutiny else { return nil }
       return processes.reduce(into: Inspection()) { $1.addReports(to: &$0) }
@@ -234,6 +242,11 @@ public struct SuiteRunner: Sendable {
       processes = try pool.processes(
         isApart ? configuration.nodes - configuration.givenNodes : 1, areScattered: scenario.isScattered)
       try processes.first?.requireProgram(of: scenario)
+      earlierCalls = processes.first?.callCount
+      processes.first?.expectHang(
+        inCall: repeatable.flatMap {
+          knownHangs.call(in: $0, of: pool.program, isUnoptimised: pool.program == program)
+        })
       let budget = mode.limits.flatMap { limits in allowance.map { RunBudget($0, of: limits, for: pool) } }
       let world: any SimulatedWorld
       if isApart {
@@ -247,6 +260,7 @@ public struct SuiteRunner: Sendable {
       }
       let running = Trial(
         world: world, configuration: configuration, recording: recording, alterations: alterations)
+      running.languageID = runtime.id
       trial = running
       if mode.extra == .coverage { running.coverageRecorder = CoverageRecorder() }
       try scenario.run(running)
@@ -269,6 +283,12 @@ public struct SuiteRunner: Sendable {
       var ended = result(trouble.outcome, trouble.message)
       (ended.diagnosis, ended.trapLocation) = (trouble.diagnosis, trouble.trapLocation)
       ended.endedInHandler = processes.allSatisfy(\.isInHandler)
+      let hadFullTime = pool.scrutiny == .none || pool.scrutiny == .logging
+      if trouble.outcome == .hung, hadFullTime, let repeatable, let earlierCalls,
+        let calls = processes.first?.callCount
+      {
+        knownHangs.add(repeatable, of: pool.program, call: calls - earlierCalls)
+      }
       // A handler must return in any run.
       ended.isUnconditional = ended.endedInHandler
       if let previewed = processes.first?.previewed, let handler = previewed.handler {

@@ -24,6 +24,8 @@ public protocol TraceDescriptions: Sendable {
   func hasStepRules(for program: String) -> Bool
   /// The steps of a run that break one of the week's step rules.
   func brokenSteps(in run: RunSteps) -> [BrokenStep]
+  /// These descriptions in the notation of the programming language with this id.
+  func written(in languageID: String) -> any TraceDescriptions
 }
 
 extension TraceDescriptions {
@@ -47,6 +49,8 @@ extension TraceDescriptions {
   public func hasStepRules(for program: String) -> Bool { false }
   /// Finds no step.
   public func brokenSteps(in run: RunSteps) -> [BrokenStep] { [] }
+  /// Is the same in every language.
+  public func written(in languageID: String) -> any TraceDescriptions { self }
 }
 
 /// The descriptions of a week that has none of its own.

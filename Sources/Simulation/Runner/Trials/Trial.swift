@@ -20,6 +20,8 @@ public final class Trial {
   public let nodeCount: Int
   /// How many nodes are members at first: those with the lowest numbers.
   public let firstMembers: Int
+  /// The id of the program's programming language, in whose notation a verdict writes values.
+  package internal(set) var languageID: String = ""
   /// The scenario's own choices, apart from the world's.
   public var choices: RandomStream
   public internal(set) var nowMicroseconds = 0

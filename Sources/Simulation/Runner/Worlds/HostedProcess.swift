@@ -14,15 +14,12 @@ public final class HostedProcess {
     case recording
     /// It reports its handlers from this one on, and its stack if it hangs. They get more time, or less if a hang is expected.
     case inspection(firstHandler: Int, lines: ClosedRange<Int>?, expectsHang: Bool)
-    /// Its handlers get a small share of their time, to search for a shorter run that hangs.
+    /// Its handlers get a small share of their time, because only the optimised build decides whether one hangs.
     case impatient
-    /// A handler over the time limit may run for a while longer, to see whether it returns.
-    case timing
   }
 
   /// A program that reports more is treated like one that sends an invalid frame.
   private static let maxInspectedBytes: Int = 128 << 20
-  private static let graceSeconds = 6
   private static let recordingSlowdown = 8
   private static let impatientMilliseconds: Int = 150
   private static let maxWarningsPerHandler: Int = 3
@@ -40,6 +37,7 @@ public final class HostedProcess {
   /// The running handler's message from a provided node, and the lines that it has reported.
   private var input: InspectedValue?
   private var executedLines: ExecutedLines?
+  private var lookups: [String]?
   /// Why LabKit is about to trap.
   private var trapReason: Text?
   /// Nil unless the program previews its trace.
@@ -94,7 +92,6 @@ public final class HostedProcess {
       let limit = limits.handlerCPUMilliseconds
       limits.handlerCPUMilliseconds = expectsHang ? limit / 2 : limit * Self.recordingSlowdown
       (environment["LAB_INSPECT"], limits.printsStackWhenHung, prints) = ("\(first)", expectsHang, .captured)
-    case .timing: limits.graceMilliseconds = Self.graceSeconds * 1_000
     }
     let forkRequests: ForkRequests? =
       forks ? (ForkRequest.boot.rawValue, ForkRequest.end.rawValue, ForkRequest.ask.rawValue) : nil
@@ -139,6 +136,14 @@ public final class HostedProcess {
 
   /// Frames in both directions, and their bytes.
   public var traffic: (frames: Int, bytes: Int) { process.traffic }
+
+  /// How many handlers it has begun; nil if each boot has a process of its own.
+  var callCount: Int? { process.lastCall?.call }
+
+  /// Names the call that is known to hang, counted from the next one, or none.
+  func expectHang(inCall number: Int?) {
+    process.hangingCall = number.flatMap { number in callCount.map { $0 + number } }
+  }
 
   public var pid: Int32 { process.pid }
 
@@ -219,6 +224,7 @@ public final class HostedProcess {
       if forks { handler.number = inspectedHandlers.count + 1 }
       (handler.warnings, warnings) = (distinctWarnings, [])
       handler.input = input.take()
+      handler.lookups = lookups.take()
       handler.lines = executedLines.take()
       inspectedHandlers.append(handler)
       return true
@@ -226,6 +232,14 @@ public final class HostedProcess {
       inspectedBytes += frame.count + 200
       var reader = WireReader(frame.dropFirst())
       input = try InspectedValue(from: &reader)
+      return true
+    case (Inspection.lookupsFrameTag, .inspection) where inspectedBytes < Self.maxInspectedBytes:
+      inspectedBytes += 4 * frame.count + 200
+      // A node in another language reports first. The engine then reports every key, because it has copied the disk.
+      guard lookups == nil else { return true }
+      var reader = WireReader(frame.dropFirst())
+      lookups = []
+      while !reader.isAtEnd { lookups?.append(try reader.text()) }
       return true
     case (ExecutedLines.frameTag, .inspection) where inspectedBytes < Self.maxInspectedBytes:
       inspectedBytes += 4 * frame.count
@@ -309,16 +323,7 @@ public final class HostedProcess {
           ?? "the program exited with code \(code) \(place)")
     case .ended(.exited(let code)):
       return ProgramTrouble(outcome: .exited, message: "the program exited with code \(code) \(place)")
-    case .hung:
-      let endless: Text =
-        "It had not returned after \(2 + Self.graceSeconds) s either, so it is probably an endless loop."
-      return hung(scrutiny == .timing ? endless : runningCalls)
-    case .slow(let milliseconds)
-    where [UncaughtException.frameTag, ProgramMessage.trapTag].contains(process.nextFrameTag):
-      return hung(
-        "It never returned: an error ended it after \(milliseconds) ms, so it is probably an endless loop.")
-    case .slow(let milliseconds):
-      return hung("It is slow, not endless: it returned after \(milliseconds) ms.")
+    case .hung: return hung(runningCalls)
     case .waiting where !expectsHang && runtime.isCrashing(printed: process.printedText):
       // The backtracer did not come to an end.
       return trapped(signal: Signal.abort.number)

@@ -2,6 +2,8 @@ import Localization
 
 /// How the built programs of one programming language are started, and how their crashes are read.
 public protocol ProgramRuntime: Sendable {
+  /// The language's name in flags and in records: "swift".
+  var id: String { get }
   /// The folder of the student's sources, as messages show it: "Sources/".
   var sourceFolder: String { get }
   /// What the limits on a scenario's processor time are multiplied by.

@@ -33,7 +33,7 @@ public struct Advance: Sendable {
 public struct ProgramTrouble: Error, Sendable {
   public let outcome: Outcome
   public let message: Text
-  /// More about a handler that hung: its stack, or whether it returns in the end.
+  /// More about a handler that hung: its stack.
   public var diagnosis: Text?
   /// The line of the student's code that trapped, if it is known.
   var trapLocation: String?

@@ -21,8 +21,6 @@ public final class ChildProcess {
     case ended(Ending)
     /// One handler has used this much processor time without returning.
     case hung
-    /// One handler returned, but only after more processor time than it may use.
-    case slow(milliseconds: Int)
     /// One handler waits for something, and has used no processor time meanwhile.
     case waiting
     case memoryExhausted(bytes: Int)
@@ -34,8 +32,6 @@ public final class ChildProcess {
 
   public struct Limits: Sendable {
     public var handlerCPUMilliseconds = 2_000
-    /// How much longer a handler over that limit may run, to tell a slow one from an endless one.
-    public var graceMilliseconds = 0
     /// Whether a handler over the limit is aborted instead of killed, so that the runtime prints its stack.
     public var printsStackWhenHung = false
     /// How long a handler may lie asleep. A machine that is merely busy leaves it runnable, which does not count.
@@ -76,8 +72,9 @@ public final class ChildProcess {
   private var residentAtCallBytes = 0
   private var cpuSeenMilliseconds = 0
   private var asleepMilliseconds = 0
-  /// The processor time of a handler that is in its grace period.
-  private var overdueMilliseconds: Int?
+  /// The number of a call that is known to hang, as `lastCall` counts. It gets only the time that it takes to show that.
+  public var hangingCall: Int?
+  private static let knownHangMilliseconds: Int = 50
 
   /// - Parameters:
   ///   - interpreter: the command that runs the program, if it is not an executable.
@@ -249,7 +246,6 @@ public final class ChildProcess {
   /// It lies where it was read. Let go of it before you ask for the next one, or all that lies there is copied.
   public func receive() throws(Trouble) -> ArraySlice<UInt8> {
     try fill(atLeast: 4)
-    if let overdueMilliseconds { throw .slow(milliseconds: overdueMilliseconds) }
     let length = (0..<4).reduce(0) { $0 | Int(inbox[taken + $1]) << (8 * $1) }
     guard length <= 64 << 20 else { throw .badFrame("a frame of \(length) bytes") }
     taken += 4
@@ -259,9 +255,6 @@ public final class ChildProcess {
     traffic.bytes += length + 4
     return inbox[taken..<taken + length]
   }
-
-  /// The first byte of the next frame, if it has been read already.
-  public var nextFrameTag: UInt8? { filled - taken > 4 ? inbox[taken + 4] : nil }
 
   /// Reads until so many bytes are at hand, and whatever else has come.
   private func fill(atLeast count: Int) throws(Trouble) {
@@ -346,23 +339,19 @@ public final class ChildProcess {
     cpuSeenMilliseconds = used
     // Without a page, a handler runs between a frame to the program and one from it.
     let calls = forkServer == nil ? note[0] : UInt64(traffic.frames)
+    let shortLimit = hangingCall == Int(truncatingIfNeeded: calls) ? Self.knownHangMilliseconds : nil
     if calls != callsSeen {
-      if let overdueMilliseconds { throw .slow(milliseconds: overdueMilliseconds) }
       callsSeen = calls
       cpuAtCallMilliseconds = used
       residentAtCallBytes = resident
       asleepMilliseconds = 0
-    } else if used - cpuAtCallMilliseconds > limits.handlerCPUMilliseconds {
-      guard used - cpuAtCallMilliseconds > limits.handlerCPUMilliseconds + limits.graceMilliseconds else {
-        overdueMilliseconds = used - cpuAtCallMilliseconds
-        return
-      }
+    } else if used - cpuAtCallMilliseconds > shortLimit ?? limits.handlerCPUMilliseconds {
       if limits.printsStackWhenHung { collectStack() }
       terminate()
       // Where fresh memory is slow to come, an endless hunger for it meets this limit first.
       if resident - residentAtCallBytes > limits.residentBytes / 4 { throw .memoryExhausted(bytes: resident) }
       throw .hung
-    } else if asleepMilliseconds > limits.sleepMilliseconds {
+    } else if asleepMilliseconds > shortLimit ?? limits.sleepMilliseconds {
       if limits.printsStackWhenHung { collectStack() }
       terminate()
       throw .waiting

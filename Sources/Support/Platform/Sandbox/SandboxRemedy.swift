@@ -49,6 +49,12 @@ package enum SandboxRemedy {
 
   /// The cause of a failed `SandboxProbe.check`, followed by the command that fixes it.
   package static func advice(for error: any Error, on machine: Machine = .current) -> Text {
+    repair(for: error, on: machine)
+      ?? "To see whether bubblewrap works at all, run: bwrap --unshare-all --ro-bind / / true"
+  }
+
+  /// The same, or nil if the cause is not known.
+  package static func repair(for error: any Error, on machine: Machine = .current) -> Text? {
     switch error as? SandboxError {
     case nil: return "The sandbox needs a writable /var/tmp and, for Swift, a working toolchain."
     case .missing(let tool):
@@ -92,7 +98,7 @@ package enum SandboxRemedy {
           "AppArmor restricts user namespaces. To allow them for bubblewrap alone, also after a reboot, run:"
           + Text(verbatim: commands)
       }
-      return "To see whether bubblewrap works at all, run: bwrap --unshare-all --ro-bind / / true"
+      return nil
     }
   }
 }

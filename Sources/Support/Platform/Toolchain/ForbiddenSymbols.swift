@@ -3,12 +3,14 @@ import Localization
 
 /// A kind of thing that a node may not use.
 public enum ForbiddenKind: String, Sendable, Codable, CaseIterable {
-  case randomness, clock, file, network, concurrency, sharedState, environment, process, interposition
+  case randomness, hashing, clock, file, network, concurrency, sharedState, environment, process,
+    interposition
 
   /// Why a node may not use it.
   public var reason: Text {
     switch self {
     case .randomness: "a run could not be repeated from its seed"
+    case .hashing: "it differs between processes, so two nodes would compute different numbers"
     case .clock: "a node runs in virtual time, which is unrelated to the real clock"
     case .file: "what a node keeps must go through its disk, which lab can crash"
     case .network: "messages must go through the network that lab controls"
@@ -24,6 +26,7 @@ public enum ForbiddenKind: String, Sendable, Codable, CaseIterable {
   public var cure: Text {
     switch self {
     case .randomness: "use context.random(in:)"
+    case .hashing: "use stableHash(_:)"
     case .clock: "use the context's time, and context.setTimer(_:after:) to wait"
     case .file: "use context.persist(_:under:), and read it back from the disk that start is given"
     case .network: "use context.send(_:to:)"
@@ -159,6 +162,10 @@ public enum ForbiddenSymbols {
       Rule(symbol: "$sSlsE13randomElement0B0QzSgyF", name: "randomElement()", kind: .randomness),
       // What all of the above become under optimisation.
       Rule(symbol: "swift_stdlib_random", phrase: "the system's random numbers", kind: .randomness),
+      // Synthesised conformances to Hashable call none of these.
+      Rule(symbol: "$sSS9hashValueSivg", name: "hashValue", kind: .hashing),
+      Rule(symbol: "$sSi9hashValueSivg", name: "hashValue", kind: .hashing),
+      Rule(symbol: "$sSH9hashValueSivgTj", name: "hashValue", kind: .hashing),
       Rule(symbol: "swift_task_create", name: "Task", kind: .concurrency),
       Rule(symbol: "swift_asyncLet_begin", name: "async let", kind: .concurrency),
       Rule(symbol: "swift_taskGroup_initialize", phrase: "a task group", kind: .concurrency),

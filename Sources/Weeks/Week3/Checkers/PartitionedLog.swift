@@ -66,7 +66,7 @@ private struct Places {
   private let name: String
   private let keys: [String: String]
   private var records: [Place: Record] = [:]
-  private var partitionOfKey: [String: Int] = [:]
+  private var firstOfKey: [String: (value: String, partition: Int)] = [:]
   private var firstPlace: [String: Place] = [:]
   /// For each partition the offsets that are known, in order.
   private lazy var offsets: [Int: [Int]] = Dictionary(grouping: records.keys, by: \.partition)
@@ -144,16 +144,17 @@ private struct Places {
         seen: "Two different records, \(other.value) and \(value), were reported at \(words(place)).",
         subjects: subjects(other.value, value, in: place.partition))
     }
-    if let partition = partitionOfKey[key], partition != place.partition {
+    let first = firstOfKey[key] ?? (value, place.partition)
+    if first.partition != place.partition {
       throw Violation(
         .keyStaysInItsPartition,
         seen: """
-          Records with key \(key) are in \(name)/\(partition), but \(value) has the same key and is in \
+          \(first.value) and \(value) both have the key \(key), but they are in \(name)/\(first.partition) and in \
           \(name)/\(place.partition).
           """,
-        subjects: [Subject(.key, key), Subject(.value, value)])
+        subjects: [Subject(.value, first.value), Subject(.value, value)])
     }
-    partitionOfKey[key] = place.partition
+    firstOfKey[key] = first
     firstPlace[value] = min(firstPlace[value] ?? place, place)
     records[place, default: Record(key: key, value: value, knownSince: time)].knownSince = min(
       records[place]?.knownSince ?? time, time)

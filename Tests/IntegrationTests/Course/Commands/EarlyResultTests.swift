@@ -63,7 +63,7 @@ struct EarlyResultTests {
     try slowDown()
     let lab = try LabProcess(["test", "0C.crash", "--seed", "1"], in: course.folder)
     #expect(LabProcess.waitUntil(seconds: 120) { lab.outputSoFar.contains("✘") })
-    #expect(lab.errorsSoFar.contains("First failure, in 0C.crash: "))
+    #expect(lab.errorsSoFar.contains("A failure in 0C.crash: "))
     // After the table, only shrinking forks the interpreter.
     #expect(LabProcess.waitUntil { ProcessTree.members(under: lab.pid).count > 2 })
     lab.signal(SIGINT)

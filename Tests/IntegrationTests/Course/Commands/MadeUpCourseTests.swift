@@ -99,7 +99,9 @@ struct MadeUpCourseTests {
     try expectTranslatedPages(in: "failures")
 
     try edit("Server", replacing: "follower += 1", with: "if id > 0 { fatalError(\"follower\") }")
-    #expect(try run("test 0C.once --seed 1", status: 1, quoting: "Fatal error").contains("follower"))
+    // The screen quotes the student's line.
+    let quoted = "Fatal error append fatalError if print"
+    #expect(try run("test 0C.once --seed 1", status: 1, quoting: quoted).contains("follower"))
   }
 
   @Test func `Usage errors are translated`() throws {

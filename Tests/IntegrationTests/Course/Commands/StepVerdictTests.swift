@@ -218,6 +218,21 @@ struct StepVerdictTests {
     )
   }
 
+  @Test(.needsSandbox) func `A full disk is named`() throws {
+    try start("week0")
+    try student.lab("next")
+    try student.write(
+      """
+      cp -a .lab .lab-course.json week0 disk && cd disk && echo '# edited' >>week0/src/cafe/server.py
+      cat /dev/zero > filler
+      "$1" next 2>&1 || true
+      """, to: "script")
+    let said = try student.shell(
+      "mkdir disk && bwrap --dev-bind / / --size 30000000 --tmpfs \"$PWD/disk\" sh script '\(LabProcess.executable.path)' 2>/dev/null"
+    )
+    #expect(said.contains(/disk\s+space|No\s+space/) && !said.contains("I/O error"), "\(said)")
+  }
+
   @Test(arguments: [60, 80]) func `Rows of results fit the terminal`(columns: Int) throws {
     try start("week0")
     try write("0C", steps: 3)

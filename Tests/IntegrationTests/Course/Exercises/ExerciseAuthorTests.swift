@@ -94,7 +94,7 @@ struct ExerciseAuthorTests {
 
   @Test func `Students get the listed exercises, and nothing private`() throws {
     let exercise = try NewExercise()
-    for path in ["notes.md", "answers.py", "starter/python/src/ids/server.py~"] {
+    for path in ["notes.md", "_answers.py", "starter/python/src/ids/server.py~"] {
       try exercise.write("IA.large", to: path)
     }
     try exercise.write("IA.large", to: "Messages/ko.po.save")
@@ -112,7 +112,8 @@ struct ExerciseAuthorTests {
     #expect(
       try exercise.run("lab new draft --exercise && \(LabProcess.withFastCompression)lab package").contains(
         "draft is left out"))
-    #expect(try exercise.run(verify).contains("unknown kinds: exercises/ids/starter/python/data.csv"))
+    #expect(
+      try exercise.run(verify, status: 5).contains("unknown kinds: exercises/ids/starter/python/data.csv"))
     let home = try Scratch.folder().path
     try exercise.run("tar -xf lab.tar.gz -C \(home)")
     try exercise.run(

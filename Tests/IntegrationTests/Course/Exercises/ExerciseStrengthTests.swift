@@ -22,9 +22,11 @@ struct ExerciseStrengthTests {
       """, to: "mutants/python/\(name).patch")
   }
 
-  @Test func `Each weakness gets a warning, and the exit code stays 0`() throws {
+  @Test func `Each weakness gets a warning, and the exit code says undecided`() throws {
     try exercise.run("cd exercises/ids && rm -r mutants shortcuts && cp Hints/IA.md Hints/IC.md")
     try exercise.replace("Exercise(\"Unique ids\", outage_ms=120_000)", with: "Exercise(\"Leases\")")
+    #expect(try exercise.run(verify, status: 64).contains("Add outage_ms"))
+    try exercise.replace("Exercise(\"Leases\"", with: "Exercise(\"Leases\", outage_ms=0")
     try addMutant("typo", "contxt.persist('count', 0)")
     try addMutant("rare", "if self.size == 4: self.size = 0", header: "Stages: IB")
     try exercise.write(
@@ -33,10 +35,10 @@ struct ExerciseStrengthTests {
         server.scenario("IB.few", "few seeds", points=1, seeds=3, nodes=[3, 4])
         """, to: "checks.py")
     try exercise.write(exercise.read("README.md") + "\n## IB More\n", to: "README.md")
-    let said = try exercise.run(verify)
+    let said = try exercise.run(verify, status: 5)
     for text in [
       "no check caught the mutant typo", "the mutant rare fails only", "IA has no shortcut",
-      "no mutant or shortcut broke \"Ids are available\"", "add outage_ms", "there is no stage IC",
+      "no mutant or shortcut broke \"Ids are available\"", "there is no stage IC",
       "Hints/IA.md:3: this is still the template's hint", "partial run left out: the seeds beyond",
     ] {
       #expect(said.contains(text), "\(text) is missing in: \(said)")
@@ -44,7 +46,7 @@ struct ExerciseStrengthTests {
     #expect(said.contains(/checks.py:\d+: no mutant/) && !said.contains("broke \"Ids are unique\""))
     #expect(!said.contains("sound") && !said.contains("✔ typo"))
 
-    let part = try exercise.run(verify + " --scenarios IA.partitions")
+    let part = try exercise.run(verify + " --scenarios IA.partitions", status: 5)
     #expect(
       part.contains("4 of 4 points") && part.contains("left out: IA.crashes, IA.large, IB.few; all mutants"))
     let mutants = try exercise.run("lab verify ids --mutants --scenarios IA.crashes")

@@ -48,7 +48,10 @@ struct ExerciseStudentTests {
   @Test(arguments: [("'seven'", "a value of another type"), ("'x' * 70_000", "has 70013 bytes")])
   func `A malformed reply fails the student`(value: String, message: String) throws {
     try exercise.solve(in: "try/ids", adding: "return context.reply(Issued(\(value)), token)")
-    try exercise.run("sed -i 's/id: int/id: str/' try/ids/src/ids/contract.py")
+    // An edited contract would be replaced, so the node gets one of its own.
+    try exercise.run(
+      "cd try/ids/src/ids && sed 's/id: int/id: str/' contract.py >own.py && sed -i s/ids.contract/ids.own/ server.py"
+    )
     #expect(try exercise.run(test + " --shrink-for 0s", status: 1).contains(message))
   }
 

@@ -26,20 +26,26 @@ struct ExerciseTrustTests {
     #expect(hasRun)
   }
 
-  @Test(arguments: [true, false])
-  func `No command runs the checks in a submission, until the user says so`(isInClass: Bool) throws {
-    let folder = isInClass ? "submissions/1001" : try Scratch.folder().path
-    try exercise.run("mkdir -p \(folder) && cp -R try/. exercises course.yaml gradebook.sqlite \(folder)")
-    try addWitness(in: folder)
+  @Test(arguments: [
+    ("lab verify ids --scenarios none", ["ids"]),
+    ("lab verify ids --scenarios none --trust", ["ids", "more"]),
+    ("lab grade ids --week ids --trust --dry-run", ["ids", "more"]), ("lab new third --exercise", []),
+  ])
+  func `Trust is given to the named exercise, or with --trust to all`(command: String, trusted: [String])
+    throws
+  {
+    try exercise.run("lab new more --exercise && mkdir copy && cp -R exercises course.yaml copy")
+    // Earlier versions recorded whole folders, also on a guess.
     try exercise.run(
-      "cd \(folder)/ids; \(looking); lab test --quick; lab start ids; cd ..; lab gradebook; lab package; true"
-    )
-    #expect(
-      try exercise.run("cd \(folder) && lab grade ids --week ids --unsandboxed", status: 64).contains(
-        "--trust"))
-    #expect(!hasRun)
-    try exercise.run("cd \(folder) && lab verify ids --trust --scenarios IA.crashes --seeds 1")
-    #expect(hasRun)
+      """
+      cd copy && records=${XDG_STATE_HOME:-~/.local/state}/lab/trusted-folders && mkdir -p $records
+      pwd -P >$records/$(printf %s "$(pwd -P)" | sha256sum | cut -c-64)
+      """)
+    #expect(try exercise.run("cd copy && lab package", status: 64).contains("lab verify ids --trust"))
+    try exercise.run("cd copy && \(command); true")
+    for name in ["ids", "more"] {
+      try exercise.run("cd copy && lab start \(name)", status: trusted.contains(name) ? 0 : 64)
+    }
   }
 
   @Test(arguments: [

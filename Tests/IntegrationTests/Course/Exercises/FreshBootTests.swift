@@ -23,7 +23,9 @@ struct FreshBootTests {
 
   @Test(.needsSandbox) func `A class under another name than its own passes everywhere`() throws {
     try solve("saved = namedtuple('State', 'count')")
-    #expect(try exercise.run(test + " --seeds 20 && lab submit ids --check").contains("3 of the 3 scenarios"))
+    #expect(
+      try exercise.run(test + " --seeds 20 && lab submit ids --check").contains(
+        "IA 3 of the 3 scenarios tried pass as the grader runs them"))
     try exercise.run("mkdir in && cp try/ids-submission.tar.gz in/ana.tar.gz && lab grade in --week ids")
     #expect(try exercise.grades() == ["ana": "10.0"])
   }

@@ -113,6 +113,28 @@ struct MessageCheckTests {
     #expect(try relay.exercise.grades() == ["ana": "4.0"])
   }
 
+  @Test func `Messages that a crash has destroyed are not held`() throws {
+    let relay = try RelayExercise(
+      checks: """
+        @relay.script("A paused sink restarts", sees_messages=True)
+        def restarts(run):
+            "Its waiting messages are gone."
+            run.pause("n2")
+            publish(run, 3)
+            run.wait(100)
+            run.restart("n2")
+            run.hold("n1", "n2")
+            publish(run, 1)
+            run.wait(100)
+            assert [each.value for each in run.held(receiver="n2")] == [Note(4)]
+            return True
+
+        relay.scenario("IA.restart", "restart", **SCRIPTED)
+        """)
+    try relay.start()
+    #expect(try relay.run("lab test --seed 1").contains("1 of 1 point"))
+  }
+
   @Test func `A violation at a message marks its handler, and the run shrinks and replays`() throws {
     let relay = try RelayExercise(checks: Self.uniqueNumbers)
     try relay.start()
@@ -165,7 +187,7 @@ struct MessageCheckTests {
     #expect(try !author.run(verify).contains("no scenario runs"))
     let spare = "from labkit.exercise import ExerciseNode\nexercise.program('spare', ExerciseNode)\n"
     try author.write(author.read("checks.py") + spare, to: "checks.py")
-    #expect(try author.run(verify).contains(/checks.py:\d+: no scenario runs "spare"/))
+    #expect(try author.run(verify, status: 5).contains(/checks.py:\d+: no scenario runs "spare"/))
     #expect(try author.run("lab verify ids --mutants --only nosuch", status: 64).contains("no mutant of ids"))
   }
 
@@ -181,6 +203,6 @@ struct MessageCheckTests {
     let verify = "lab verify snapshots --scenarios CA --seed 1"
     #expect(try author.run(verify, status: 1).contains("✘"))
     try author.run("sed -i 's/^COMMON = {/&\"fifo\": True, /' exercises/snapshots/checks.py")
-    #expect(try author.run(verify).contains("10 of 10 points"))
+    #expect(try author.run(verify, status: 5).contains("10 of 10 points"))
   }
 }

@@ -39,7 +39,8 @@ struct PythonPageTests {
     #expect(try course.shell("ls ../week2").output.contains("Package.swift"))
     try Data("programming_languages: [python]".utf8).write(
       to: course.folder.appendingPathComponent("course.yaml"))
-    #expect(try course.lab("start", "week3").output.contains("week3 is in Python"))
+    let started = try course.lab("start", "week3").output
+    #expect(started.contains("week3 is in Python") && !started.contains("--swift"))
     let outside = try Scratch.folder()
     #expect(try LabProcess.run("read", "api", "--python", in: outside).output.contains("set_timer"))
     #expect(try LabProcess.run("read", "python", in: outside).output.contains("pdb"))

@@ -332,10 +332,13 @@
     processes[index].timers = []
     processes[index].openRequests = []
     processes[index].armedHandler = 0
-    for event in processes[index].held { release(event) }
-    processes[index].held = []
     record(.crashed, index + 1)
     trace.wire.byte(isCutShort ? 1 : 0)
+    for event in processes[index].held {
+      if event.kind == .message { recordArrival(of: event, isLost: true) }
+      release(event)
+    }
+    processes[index].held = []
   }
 
   func run(_ event: PendingEvent) throws {

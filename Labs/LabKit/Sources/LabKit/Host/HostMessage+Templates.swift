@@ -8,6 +8,10 @@ extension HostMessage {
     "disk: the value under \"\(key)\" does not decode as a \(asked): \(error)"
   }
 
+  static func tooManyEffects(_ limit: Int) -> HostMessage {
+    "one handler requested more than \(limit) effects. Is it in an endless loop?"
+  }
+
   static func unencodableValue(_ error: any Error) -> HostMessage {
     "the value could not be encoded: \(error)"
   }

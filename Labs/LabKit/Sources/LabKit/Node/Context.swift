@@ -1,4 +1,4 @@
-/// How a handler acts on the world while it runs. What it asks for happens after it has returned, in the same order.
+/// A handler's way to send, set timers, persist and reply. These effects happen after it returns, in the order of its calls.
 public struct Context<N: Node>: ~Copyable {
   /// This node.
   public let id: NodeID
@@ -36,6 +36,7 @@ public struct Context<N: Node>: ~Copyable {
   // Every effect is told where in the student's code it was asked for, so that a failing run can be shown beside its lines.
   @inlinable mutating func ask(_ effect: Effect, _ file: StaticString, _ line: Int) {
     effects.append(effect)
+    if effects.count > maxEffectsPerHandler { refuseFurtherEffects(file, line) }
     if environment.notesSources { sources.append(EffectSource(file: file, line: line)) }
   }
 
@@ -60,7 +61,9 @@ public struct Context<N: Node>: ~Copyable {
     }
   }
 
-  /// Lets a timer run out after a time on the node's monotonic clock. A timer of this name that still runs is moved.
+  /// Starts a timer, which fires once after `delay` on the node's monotonic clock.
+  ///
+  /// If a timer with this name is running, this resets it. So a timer that is set more often than its delay never fires.
   @inlinable public mutating func setTimer(
     _ name: TimerName, after delay: Duration, file: StaticString = #fileID, line: Int = #line
   ) {
@@ -69,14 +72,14 @@ public struct Context<N: Node>: ~Copyable {
       file, line)
   }
 
-  /// Stops a timer. Its `timerFired` will not come, unless it is set again.
+  /// Cancels a timer, so that it does not fire unless it is set again.
   @inlinable public mutating func cancelTimer(
     _ name: TimerName, file: StaticString = #fileID, line: Int = #line
   ) {
     ask(.cancelTimer(names.number(of: name.text)), file, line)
   }
 
-  /// Replaces the durable value under `key`, atomically, before the next effect takes place.
+  /// Replaces the durable value under `key`, atomically, before the next effect takes place. `start` can read it after a crash.
   @inlinable public mutating func persist<Value: Codable & Sendable>(
     _ value: Value, under key: String, file: StaticString = #fileID, line: Int = #line
   ) {
@@ -84,7 +87,7 @@ public struct Context<N: Node>: ~Copyable {
     ask(.persist(key: names.number(of: key), value: Int32(values.count - 1)), file, line)
   }
 
-  /// Answers a client.
+  /// Replies to the client request that came with `token`, in this handler or a later one.
   @inlinable public mutating func reply(
     _ reply: N.Reply, to token: Token, file: StaticString = #fileID, line: Int = #line
   ) {
@@ -92,7 +95,7 @@ public struct Context<N: Node>: ~Copyable {
     ask(.reply(Int32(replies.count - 1)), file, line)
   }
 
-  /// Announces something to whoever watches this node.
+  /// Reports an event to the tests, such as a committed entry. No other node receives it.
   @inlinable public mutating func output(
     _ output: N.Output, file: StaticString = #fileID, line: Int = #line
   ) {
@@ -100,13 +103,13 @@ public struct Context<N: Node>: ~Copyable {
     ask(.output(Int32(outputs.count - 1)), file, line)
   }
 
-  /// A number of `range`, each as likely. The node's only source of chance.
+  /// A uniformly random number in `range`. Use this instead of `Int.random(in:)`, so that a seed repeats its run.
   @inlinable public mutating func random(in range: ClosedRange<Int>) -> Int { random.next(in: range) }
 
-  /// Runs a handler of a part, another node that this one is made of.
+  /// Runs a handler of a part: another node that is a field of this one.
   ///
   /// The part's messages, timers and persisted values become this node's, in their order; `translate` wraps a message.
-  /// Its outputs and replies are returned: what becomes of them is for this node to say.
+  /// Its outputs and replies are returned, and this node decides what to do with them.
   @inlinable public mutating func run<Part: Node>(
     _ part: inout Part, translating translate: (Part.Message) -> N.Message,
     _ handler: (inout Part, inout Context<Part>) -> Void
@@ -147,6 +150,13 @@ public struct Context<N: Node>: ~Copyable {
   }
 }
 
+/// No handler needs more, and an endless loop would fill the memory before it reached the time limit.
+@inlinable var maxEffectsPerHandler: Int { 100_000 }
+
+@usableFromInline func refuseFurtherEffects(_ file: StaticString, _ line: Int) -> Never {
+  HostMessage.tooManyEffects(maxEffectsPerHandler).trap(file: file, line: UInt(line))
+}
+
 /// A time in whole microseconds, rounded towards zero.
 @usableFromInline func wholeMicroseconds(of duration: Duration) -> Int {
   #if compiler(>=6.2)
@@ -157,7 +167,7 @@ public struct Context<N: Node>: ~Copyable {
   return Int(parts.seconds) &* 1_000_000 &+ Int(parts.attoseconds / 1_000_000_000_000)
 }
 
-/// What a part's handler announced and answered.
+/// The outputs and replies of a part's handler.
 public struct PartResult<Part: Node>: Sendable {
   public let outputs: [Part.Output]
   public let replies: [(reply: Part.Reply, token: Token)]

@@ -14,6 +14,7 @@ public struct Disk: Sendable {
   ///
   /// Stops the process if what is there is not a `Value`: a node that persisted one type and reads another is wrong.
   public func value<Value: Codable & Sendable>(_ type: Value.Type = Value.self, under key: String) -> Value? {
+    Inspector.noteLookup(of: key)
     guard let place = place(of: key) else { return nil }
     switch values[place] {
     case .live(let value):

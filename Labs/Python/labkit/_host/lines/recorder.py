@@ -203,8 +203,10 @@ class Recorder:
         finally:
             self.is_on = True
         self.writes += [(write, row) for write in writes]
-        if len(writes) == 1 and self._sites[row.site].shows_write:
-            row.result = self._text(writes[0].value)
+        if self._sites[row.site].shows_write and len({id(write.owner) for write in writes}) == 1:
+            # The object that holds the target is watched first. A list's `+=` leaves it as it is.
+            is_replaced = id(writes[0].owner) == next(iter(self._stack[-1].watched), None)
+            row.result = self._text(writes[0].value if is_replaced else writes[0].owner)
 
     def _mark_raised(self, error: BaseException | None) -> None:
         call = self._stack[-1]

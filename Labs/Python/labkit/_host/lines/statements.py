@@ -186,9 +186,10 @@ class Rewriter:
 
     def _try(self, node: Any, indent: int) -> list[ast.stmt]:
         node.body = self._block(node.body, indent)
+        keyword = "except" if isinstance(node, ast.Try) else "except*"
         for clause in node.handlers:
             caught = " " + ast.unparse(clause.type) if clause.type else ""
-            site = self._site(clause.lineno, indent, f"except{caught}:")
+            site = self._site(clause.lineno, indent, f"{keyword}{caught}:")
             start = [_call("unwind", at=clause), _call("at", site, at=clause)]
             clause.body = start + self._block(clause.body, indent + 1)
         node.orelse = self._block(node.orelse, indent)

@@ -8,9 +8,10 @@ from typing import Any
 
 from labkit._context import Context
 from labkit._host.description import has_text
-from labkit._reflection import ATOMS, attributes, is_plain_class
+from labkit._reflection import ATOMS, attributes, is_dictionary, is_plain_class
 
 _MAX_LENGTH = 200
+_SEQUENCES = (list, tuple, deque, set, frozenset)
 _MIN_PART_LENGTH = 40
 # Of a longer collection, half as many elements are taken from each end.
 _MAX_ELEMENTS = 12
@@ -37,7 +38,7 @@ def summary(value: Any, room: int = _MAX_LENGTH) -> str:
         text = value._screen_text()
     elif isinstance(value, tuple) and hasattr(value, "_asdict") and not has_text(kind):
         return _record(kind, value._asdict(), room)
-    elif isinstance(value, (dict, list, tuple, deque, set, frozenset)) or _is_view(value):
+    elif isinstance(value, _SEQUENCES) or is_dictionary(value) or _is_view(value):
         return _collection(value, room)
     elif isinstance(value, (int, float, range)) or has_text(kind):
         text = str(value)
@@ -50,7 +51,7 @@ def summary(value: Any, room: int = _MAX_LENGTH) -> str:
 
 
 def _is_view(value: object) -> bool:
-    return type(value).__name__ in ("dict_keys", "dict_values", "dict_items")
+    return type(value).__name__.removeprefix("o") in ("dict_keys", "dict_values", "dict_items")
 
 
 def _record(kind: type, fields: dict[str, Any], room: int) -> str:
@@ -71,7 +72,7 @@ def _collection(value: Any, room: int) -> str:
     is_set = isinstance(value, (set, frozenset))
     if is_set and not value:
         return "set()"
-    is_dict = isinstance(value, dict)
+    is_dict = is_dictionary(value)
     elements = value.items() if is_dict else value
     first = list(islice(elements, _MAX_ELEMENTS))
     if len(value) > _MAX_ELEMENTS and not is_set:

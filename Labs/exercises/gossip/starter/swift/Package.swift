@@ -9,6 +9,7 @@ let package = Package(
     .target(name: "Gossip", dependencies: ["LabKit"]),
     // What `lab` runs. Leave it as it is.
     .executableTarget(name: "exercise-node", dependencies: ["Gossip", "LabKit"]),
+    .testTarget(name: "GossipTests", dependencies: ["Gossip", "LabKit"]),
   ],
   swiftLanguageModes: [.v6]
 )

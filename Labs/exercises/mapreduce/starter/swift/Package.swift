@@ -9,6 +9,7 @@ let package = Package(
     .target(name: "Mapreduce", dependencies: ["LabKit"]),
     // What `lab` runs. Leave it as it is.
     .executableTarget(name: "exercise-node", dependencies: ["Mapreduce", "LabKit"]),
+    .testTarget(name: "MapreduceTests", dependencies: ["Mapreduce", "LabKit"]),
   ],
   swiftLanguageModes: [.v6]
 )

@@ -9,6 +9,7 @@ let package = Package(
     .target(name: "Paxos", dependencies: ["LabKit"]),
     // What `lab` runs. Leave it as it is.
     .executableTarget(name: "exercise-node", dependencies: ["Paxos", "LabKit"]),
+    .testTarget(name: "PaxosTests", dependencies: ["Paxos", "LabKit"]),
   ],
   swiftLanguageModes: [.v6]
 )

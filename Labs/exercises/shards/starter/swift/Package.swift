@@ -9,6 +9,7 @@ let package = Package(
     .target(name: "Shards", dependencies: ["LabKit"]),
     // What `lab` runs. Leave it as it is.
     .executableTarget(name: "exercise-node", dependencies: ["Shards", "LabKit"]),
+    .testTarget(name: "ShardsTests", dependencies: ["Shards", "LabKit"]),
   ],
   swiftLanguageModes: [.v6]
 )

@@ -24,6 +24,7 @@ final class Inspector {
 
   private static let frameTag: UInt8 = 30
   private static let inputFrameTag: UInt8 = 36
+  private static let lookupsFrameTag: UInt8 = 37
   /// After so many handlers or bytes of frames, no further handler is reported.
   private static let maxHandlers: Int = 24_000
   private static let maxBytes: Int = 24 << 20
@@ -31,6 +32,9 @@ final class Inspector {
 
   /// How many more warnings the running handler may send. Only an inspected program writes it, and that has one thread.
   nonisolated(unsafe) private static var warningsLeft: Int = 0
+
+  /// The disk keys that the running handler has looked up.
+  nonisolated(unsafe) private static var lookups: Set<String> = []
 
   private struct Observed {
     var handlers: Int = 0
@@ -66,6 +70,11 @@ final class Inspector {
     message().send(as: .warning)
   }
 
+  /// Notes that the running handler reads a key of its disk, if the run is inspected.
+  static func noteLookup(of key: String) {
+    if firstHandler != nil { lookups.insert(key) }
+  }
+
   /// Whether the current handler is within the limits of the inspection.
   private var isReporting: Bool {
     (0..<Self.maxHandlers).contains(calls - (Self.firstHandler ?? 0)) && bytesSent < Self.maxBytes
@@ -73,6 +82,7 @@ final class Inspector {
 
   func willCall(_ node: Int, _ event: NodeEvent) {
     calls += 1
+    Self.lookups = []
     // A provided node's handlers are not reported, so the receiver reports what it sends.
     if case .message(let slot, _, let sender) = event, isReporting, sender <= configuration.givenNodes,
       node > configuration.givenNodes
@@ -99,6 +109,12 @@ final class Inspector {
     Self.warningsLeft = 0
     observed.handlers += 1
     guard isReporting, node > configuration.givenNodes else { return }
+    if isStart, !Self.lookups.isEmpty {
+      output.writeFrame { frame in
+        frame.byte(Self.lookupsFrameTag)
+        for key in Self.lookups.sorted() { frame.text(key) }
+      }
+    }
     output.writeFrame { frame in
       frame.byte(Self.frameTag)
       for number in [node, observed.handlers, microseconds] { frame.integer(number) }
