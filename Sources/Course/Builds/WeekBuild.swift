@@ -51,8 +51,8 @@ public struct WeekBuild: Sendable {
     // The grader drops a file that the student has added to the entry point's folder.
     let fixed = try suite.fixedFiles()
     let entryPoint = language.layout.entryPoint(of: suite)
-    return try digests.filter { !$0.key.hasPrefix(entryPoint) || fixed[$0.key] != nil }
-      .merging(course.replacements(in: suite).mapValues { stableHash($0) }) { $1 }
+    return digests.filter { !$0.key.hasPrefix(entryPoint) || fixed[$0.key] != nil }
+      .merging(fixed.mapValues { stableHash($0) }) { $1 }
   }
 
   /// Writes the course's versions of edited fixed files, which the build takes in their place.

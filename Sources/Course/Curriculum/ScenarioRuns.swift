@@ -45,10 +45,7 @@ final class ScenarioRuns {
 
   /// The wall time that the remaining seeds will take, judging by those that have run.
   var remainingTime: Duration {
-    queues.values.reduce(.zero) { time, queue in
-      let result = queue.result
-      return time + .milliseconds(result.wallMilliseconds) * queue.remaining / max(1, result.seedsRun)
-    }
+    queues.values.reduce(.zero) { $0 + $1.result.time(forSeeds: $1.remaining) }
   }
 
   private func advance(_ scenario: Scenario, seeds: Int?, below limit: Int, isImpatient: Bool = false)
@@ -71,5 +68,12 @@ final class ScenarioRuns {
     let queue = runner.makeQueue(scenario, seeds: 1)
     runner.run(queue, below: 1, isImpatient: isImpatient)
     return queue.result
+  }
+}
+
+extension ScenarioResult {
+  /// The wall time that so many seeds will take, judging by those that have run.
+  package func time(forSeeds count: Int) -> Duration {
+    .milliseconds(wallMilliseconds) * count / max(1, seedsRun)
   }
 }

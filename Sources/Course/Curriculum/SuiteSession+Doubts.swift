@@ -46,6 +46,8 @@ extension SuiteSession {
     case .failed:
       // What a scattered scenario finds is never the same twice.
       guard let seed = result.failingSeed, !result.scenario.isScattered else { return result }
+      // A storm takes seconds to repeat, and usually fails many scenarios.
+      guard result.violation?.isMessageStorm != true else { return result }
       switch check.findingOfRepetition(of: result.scenario, seed: seed, digest: result.failingDigest) {
       case .nonDeterministic(let message, let parting):
         result.outcome = .nonDeterministic

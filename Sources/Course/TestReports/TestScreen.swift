@@ -102,7 +102,7 @@ public struct TestScreen: Sendable {
   public func announce(_ failure: ScenarioResult) {
     guard !isSilent else { return }
     progress.erase()
-    let rule = Screen.harmless(failure.requirement?.title ?? failure.outcomeText)
+    let rule = Screen.harmless(failure.requirement?.heading ?? failure.outcomeText)
     let lines = StoryLine.wrapped(
       "A failure in \(failure.scenario.id): \(rule)", columns: Screen.storyColumns(on: .error), atMost: 2)
     Screen.say(lines, on: .error)

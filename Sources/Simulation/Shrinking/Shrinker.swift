@@ -45,12 +45,12 @@ public struct Shrinker: Sendable {
 
   /// The run that it starts from, and the best alterations; nil if that run cannot be shrunk.
   private func search(from start: Alterations, _ tries: Tries) -> (SuiteRunner.SeedResult, Alterations)? {
-    let first = tries.run(start, recording: .traceWithSources)
+    let first = tries.run(start, recording: .trace)
     guard first.outcome == outcome, outcome == .failed ? first.property != nil : first.endedInHandler else {
       return nil
     }
-    let search = Search(
-      tries, from: Candidate(start.withFullWait, tries.run(start.withFullWait, recording: .trace)))
+    let whole = start.withFullWait == start ? first : tries.run(start.withFullWait, recording: .trace)
+    let search = Search(tries, from: Candidate(start.withFullWait, whole))
     search.run(isContinued: start != .none)
     return (first, search.best.alterations)
   }
@@ -72,9 +72,10 @@ public struct Shrinker: Sendable {
     isUnfinished: (SuiteRunner.SeedResult) -> Bool
   ) -> ShrunkRun? {
     // The replay finds the handler in which a program ends, and gives it its full time.
+    let isStorm = first.violation?.isMessageStorm == true
     let last =
-      outcome.isEndOfProgram
-      ? runner.replay(scenario, seed: seed, recorded: outcome, alterations: alterations)
+      outcome.isEndOfProgram || isStorm
+      ? runner.replay(scenario, seed: seed, recorded: outcome, wasStorm: isStorm, alterations: alterations)
       : tries.run(alterations, recording: .traceWithSources)
     guard last.failsLike(first) else { return nil }
     return ShrunkRun(

@@ -279,8 +279,8 @@ final class BankClients {
         throw broken(
           .linkedAccountsNotOverdrawn,
           """
-          Two concurrent withdrawals both succeeded. Now \(pair[0]) holds \(cents[0]) and its linked \
-          account \(pair[1]) holds \(cents[1]), so their total is below 0.
+          Two concurrent withdrawals both succeeded. Together they leave \(pair[0]) with \(cents[0]) and \
+          its linked account \(pair[1]) with \(cents[1]), which is a total below 0.
           """,
           1, accounts: pair)
       }

@@ -19,8 +19,8 @@ struct ReplayCommand: ParsableCommand {
 
   @Argument(
     help: ArgumentHelp(
-      "The failure's number, or a scenario for its latest failure. By default, the first failure "
-        + "of the latest failing run in the week that you work in."))
+      "The failure's number, or a scenario for its latest failure. By default, the one that you "
+        + "saw last, of the latest failing run in the week that you work in."))
   var failure: String?
   @Flag(help: "Replay the original run instead of the shrunk one.") var whole = false
   @Flag(help: "Step through the run, event by event; ? lists the keys.") var step = false
@@ -65,7 +65,10 @@ struct ReplayCommand: ParsableCommand {
   func run() throws {
     let course = try Lab.openCourse()
     let store = try ProgressStore(file: course.database)
-    let record = try record(in: store, of: ProjectFolder.containing(Lab.currentFolder)?.lastPathComponent)
+    var record = try record(in: store, of: ProjectFolder.containing(Lab.currentFolder)?.lastPathComponent)
+    if failure == nil, let shown = try LastFailure(in: course)?.record(in: store), shown.run == record.run {
+      record = shown
+    }
     for line in try course.bringUpToDate() { Screen.note(line) }
     Interrupt.catchAll()
     let suite = try suite(named: record.week, in: course)
@@ -101,7 +104,7 @@ struct ReplayCommand: ParsableCommand {
     guard let failure else {
       if let latest = try store.latestFailure(inWeek: project ?? store.places().first?.week) { return latest }
       if let latest = try store.latestFailure(inWeek: project) { return latest }
-      Screen.note("no failure has been recorded yet. Type: lab test")
+      Screen.note("there is no run to replay yet. lab test records one when a single seed fails.")
       throw ExitCodes.nothingRun
     }
     if let number = Int64(failure) {

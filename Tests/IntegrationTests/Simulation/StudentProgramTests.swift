@@ -51,6 +51,11 @@ struct StudentProgramTests {
   }
 
   private func verdict(heartbeat: Heartbeat) throws -> ScenarioResult {
+    let (runner, scenario) = try runner(heartbeat: heartbeat)
+    return runner.run(scenario, seeds: 2)
+  }
+
+  private func runner(heartbeat: Heartbeat) throws -> (SuiteRunner, Scenario) {
     let branches = Heartbeat.allCases.map { "      if log.members.count == \($0.rawValue) { \($0.code) }\n" }
     let course = try course(replacing: Self.timer, with: "    case .heartbeat:\n" + branches.joined())
     let program = try WeekBuild(suite, in: course).build()
@@ -58,7 +63,7 @@ struct StudentProgramTests {
     let sized = Scenario(
       elect.id, elect.title, points: elect.points, program: elect.program, clusterSizes: [heartbeat.rawValue],
       run: elect.run)
-    return SuiteRunner(program: program, baseSeed: 1).run(sized, seeds: 2)
+    return (SuiteRunner(program: program, baseSeed: 1), sized)
   }
 
   @Test("a trap is a crash, with the message and the node")
@@ -105,6 +110,19 @@ struct StudentProgramTests {
     #expect(
       result.message?.english.hasPrefix("Timers leave the nodes time to rest: Over 30,000 handlers") == true)
     #expect(result.message?.english.contains("with a delay of \(takesTime ? "0.02" : "0.0") ms") == true)
+  }
+
+  @Test func `A known storm is replayed as an unknown one, and inspected only as far as it is shown`() throws
+  {
+    let (runner, scenario) = try runner(heartbeat: .stormInTime)
+    let replays = [false, true].map { runner.replay(scenario, seed: 1, recorded: .failed, wasStorm: $0) }
+    #expect(replays[0].violation?.isMessageStorm == true)
+    #expect(replays[1].message == replays[0].message)
+    #expect(replays[1].recordsSeen == replays[0].recordsSeen)
+    #expect(replays[1].trace == replays[0].trace)
+    let inspection = try #require(runner.inspected(replays[1], of: scenario, seed: 1).inspection)
+    let whole = try #require(runner.inspect(scenario, seed: 1).inspection)
+    #expect((replays[1].eventsSeen..<whole.handlers.count).contains(inspection.handlers.count))
   }
 
   @Test("a clock, hashValue and an early exit are named, with what to do instead")

@@ -53,6 +53,13 @@ package struct RecordedFailure {
     SuiteRunner.configuration(scenario, seed: seed, alterations: alterations).nodes
   }
 
+  /// Runs it again, with these alterations.
+  func replay(with alterations: Alterations, on runner: SuiteRunner) -> SuiteRunner.SeedResult {
+    runner.replay(
+      scenario, seed: seed, recorded: outcome, wasStorm: requirements == [MessageStorm.requirement.id],
+      alterations: alterations)
+  }
+
   /// Whether a run ends in the same way.
   func isRepeated(by result: SuiteRunner.SeedResult) -> Bool {
     result.outcome == outcome

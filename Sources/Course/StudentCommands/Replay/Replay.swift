@@ -56,15 +56,13 @@ package struct Replay {
     // The code may have changed, and then it is due its full time.
     let recorded = failure.alterations
     failure.alterations = failure.alterations.withFullWait
-    var replayed = runner.replay(
-      failure.scenario, seed: failure.seed, recorded: failure.outcome, alterations: failure.alterations)
+    var replayed = failure.replay(with: failure.alterations, on: runner)
     // Once the run gets past the failure, later checks may miss what shrinking has removed. Only the whole run is fair then.
     let isStuck = !failure.isRepeated(by: replayed) && replayed.violation?.kind == .progress
     if failure.isShrunk, !replayed.isFair || isStuck {
       Screen.note("The shrunk run gets past the recorded failure. Running the whole seed.")
       failure.alterations = .none
-      replayed = runner.replay(
-        failure.scenario, seed: failure.seed, recorded: failure.outcome, alterations: .none)
+      replayed = failure.replay(with: .none, on: runner)
     }
     // The other views refer to the events of the last screen, so they keep its run.
     if view == .story, failure.isShrinkingUnfinished, failure.isRepeated(by: replayed),

@@ -78,8 +78,7 @@ struct ReplayWalk {
         ofEvent: current.walk.position, trace: current.trace)
       var alterations = current.alterations.withFullWait
       alterations.branches = (alterations.branches ?? []) + [Branch(afterHandler: handlers, choice.turn)]
-      let replayed = runner.replay(
-        failure.scenario, seed: failure.seed, recorded: failure.outcome, alterations: alterations)
+      let replayed = failure.replay(with: alterations, on: runner)
       let result = runner.inspected(
         replayed, of: failure.scenario, seed: failure.seed, alterations: alterations, lines: .all)
       let facts = RunFacts(

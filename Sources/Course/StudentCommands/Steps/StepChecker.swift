@@ -47,6 +47,8 @@ package struct StepChecker {
   private var passedSteps: Set<Int> = []
   /// The ids of the scenarios whose first seeds, of all kinds, have passed.
   private var sampledScenarios: Set<String> = []
+  /// By scenario, the wall time that all its seeds will take, judging by the first ones.
+  private var estimatedTimes: [String: Duration] = [:]
 
   /// Creates a checker for the code in a course folder, of which `runner` has the built program.
   package init(_ suite: Suite, in course: Course, runner: SuiteRunner) {
@@ -65,7 +67,10 @@ package struct StepChecker {
     if found == nil, !scenarioSteps.allSatisfy(hasPassed) { try observe(.firstSeedsPassed) }
     let end = found?.step.number ?? .max
     let start = end < reachedStep ? 1 : reachedStep
-    for step in scenarioSteps where (start..<end).contains(step.number) {
+    let remainingSteps = scenarioSteps.filter { (start..<end).contains($0.number) }
+    let remainingTimes = Set(remainingSteps.flatMap(open).map(\.id)).compactMap { estimatedTimes[$0] }
+    runner.tiers?.optimise(ifRemaining: remainingTimes.reduce(.zero, +))
+    for step in remainingSteps {
       if let failure = try runAllSeeds(of: step) {
         return try earliest(step, failingWith: failure, among: steps)
       }
@@ -99,7 +104,7 @@ package struct StepChecker {
   )? {
     for earlier in stages where !step.rewrittenStages.contains(earlier.id) {
       let first = earlier.scenarios.prefix(1).filter { !passedScenarios.contains($0.id) }
-      if let result = try sample(first) { return (earlier, result) }
+      if let result = try sample(first).first(where: Self.isFailure) { return (earlier, result) }
     }
     return nil
   }
@@ -109,15 +114,19 @@ package struct StepChecker {
     passedSteps.contains(step.number) || !step.check.scenarios.isEmpty && open(in: step).isEmpty
   }
 
-  /// The first failure in the first seeds of some scenarios. That a situation never arises takes all seeds to decide.
+  /// Whether a scenario's first seeds show a failure. That a situation never arises takes all seeds to decide.
+  private static func isFailure(_ sample: ScenarioResult) -> Bool {
+    ![.passed, .notExercised].contains(sample.outcome)
+  }
+
+  /// Runs the first seeds of some scenarios, up to the first failure.
   private func sample(_ scenarios: [Scenario], earlierFailures: [String: UInt64] = [:]) throws
-    -> ScenarioResult?
+    -> [ScenarioResult]
   {
-    let isFailure = { (result: ScenarioResult) in ![.passed, .notExercised].contains(result.outcome) }
     var session = try makeSession(earlierFailures: earlierFailures, reportsPasses: false)
     session.isQuick = true
-    session.endsAfter = isFailure
-    return try session.run(scenarios).first(where: isFailure)
+    session.endsAfter = Self.isFailure
+    return try session.run(scenarios)
   }
 
   /// The first step that a scenario's failure belongs to, or an earlier one whose visible test fails.
@@ -141,7 +150,11 @@ package struct StepChecker {
 
   private mutating func sample(_ step: StageStep) throws -> ScenarioResult? {
     let scenarios = open(in: step).filter { !sampledScenarios.contains($0.id) }
-    let failure = try sample(scenarios, earlierFailures: earlierFailures(in: step))
+    let results = try sample(scenarios, earlierFailures: earlierFailures(in: step))
+    for result in results {
+      estimatedTimes[result.scenario.id] = result.time(forSeeds: result.scenario.seeds)
+    }
+    let failure = results.first(where: Self.isFailure)
     if failure == nil, step.check.hasAllKindsOfSeeds { sampledScenarios.formUnion(scenarios.map(\.id)) }
     return failure
   }

@@ -45,7 +45,10 @@ package struct Explanation {
     // Unoptimised code has exact lines, but it is too slow to time a handler or to repeat a very long run.
     let runner = result.outcome == .hung || !scenario.isShrunk ? runner : runner.unoptimised
     let found =
-      shrunk?.result ?? runner.replay(scenario, seed: seed, recorded: result.outcome, alterations: start)
+      shrunk?.result
+      ?? runner.replay(
+        scenario, seed: seed, recorded: result.outcome, wasStorm: result.violation?.isMessageStorm == true,
+        alterations: start)
     guard found.outcome == result.outcome, !runner.isCancelled() else { return nil }
     run = runner.inspected(found, of: scenario, seed: seed, alterations: alterations, lines: lines)
     experiments = Experiments(on: run, of: scenario, seed: seed, alterations, runner: runner)

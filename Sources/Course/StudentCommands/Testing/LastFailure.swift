@@ -3,12 +3,13 @@ import CourseFolder
 import Curriculum
 import Diagnosis
 import Foundation
+import ProgressDatabase
 import Runner
 import Stories
 import TerminalOutput
 import TestReports
 
-/// The failure or build error that a student saw last, kept for `lab ask --share`.
+/// The failure or build error that a student saw last, kept for `lab ask --share` and as the default of `lab replay`.
 ///
 /// It is only a convenience, so a file that cannot be read or written counts as no failure.
 package struct LastFailure: Codable {
@@ -52,6 +53,11 @@ package struct LastFailure: Codable {
     // Other people see it, and they are not to see the student's code.
     guard let drawn = story.picture?.withoutCode, drawn.events.count <= Self.maxDiagramEvents else { return }
     diagram = try? String(decoding: JSONEncoder(texts: .localized).encode(drawn), as: UTF8.self)
+  }
+
+  /// The latest recorded failure of its scenario; nil if it has none.
+  package func record(in store: ProgressStore) throws -> FailureRecord? {
+    try scenario.flatMap(store.latestFailure(of:))
   }
 
   /// Whether the week's sources have changed since.

@@ -17,10 +17,12 @@ package struct FieldHistory {
   /// By node, what it is at the end in memory, and on the disk. Nodes that never had it are left out.
   package let ends: [(node: Int, fields: [ValueChange], disk: [ValueChange])]
 
-  /// A name is looked for inside other values only if no field or disk key has it.
+  /// A name is looked for inside other values only if no field has it. So a disk key does not hide the elements of that name.
   package init(of query: FieldQuery, in run: RunPicture) {
     let anchored = FieldHistory(query, run, isAnchored: true)
-    self = anchored.ends.isEmpty ? FieldHistory(query, run, isAnchored: false) : anchored
+    let isField =
+      anchored.entries.contains { !$0.fields.isEmpty } || anchored.ends.contains { !$0.fields.isEmpty }
+    self = isField ? anchored : FieldHistory(query, run, isAnchored: false)
   }
 
   private init(_ query: FieldQuery, _ run: RunPicture, isAnchored: Bool) {

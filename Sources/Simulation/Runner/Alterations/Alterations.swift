@@ -38,6 +38,8 @@ public struct Alterations: Hashable, Sendable, Codable {
   public var earlyStop: EarlyStop?
   /// Abandons a try. A run that is shown or stored has none.
   public var eventLimit: EventLimit?
+  /// Ends a known message storm once it has begun at this event. A run that is stored has none.
+  public var stormEvent: Int?
   /// Tests a guess about the cause. A run that is shown or stored has none.
   public var intervention: Intervention?
 

@@ -105,9 +105,11 @@ extension EarlyStop {
         }
       }
       guard let position = positions[behaviour] else { continue }
+      round[position].count += 1
+      // Another node may have done the same only once, early in the wait.
+      guard handler.microseconds >= lastThird else { continue }
       round[position].nodes.insert(handler.node)
       round[position].receivers.formUnion(handler.receivers)
-      round[position].count += 1
     }
     let stop = roundEnd / 1_000 + 1
     guard stop * 1_000 < lastThird else { return nil }

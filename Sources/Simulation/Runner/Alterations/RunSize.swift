@@ -30,6 +30,8 @@ public struct RunSize: Hashable, Sendable {
     var records = 0
     var crashes = 0
     var hasLinkFault = false
+    var hasPartition = false
+    var pauses = 0
     var links = TraceLinks()
     // A trace ends where a program did; what was read until then counts. What came after the property broke does not.
     try? reader.read(result.trace) { _, record in
@@ -37,6 +39,8 @@ public struct RunSize: Hashable, Sendable {
       guard result.violation == nil || records <= result.recordsSeen else { return }
       links.see(record)
       if case .crashed = record { crashes += 1 }
+      if case .paused = record { pauses += 1 }
+      hasPartition = hasPartition || links.hasCut
       switch record {
       case .sent(let to, _, let fate) where fate != SendFate.ordinary.rawValue && !links.isCut(to: to):
         hasLinkFault = true
@@ -52,7 +56,7 @@ public struct RunSize: Hashable, Sendable {
       result.steps[$0] == .fault && !alterations.leftOut.contains($0)
     }
     // A fault that belongs to the scenario's script is not a separate step. A lossy link is one fault, whatever it loses.
-    faults = max(faults, crashes + (hasLinkFault ? 1 : 0))
+    faults = max(faults, crashes + pauses + [hasLinkFault, hasPartition].count { $0 })
   }
 }
 
@@ -110,6 +114,8 @@ struct TraceLinks {
   /// The node whose handler runs.
   private(set) var sender = 0
   private var cut: Set<Link> = []
+
+  var hasCut: Bool { !cut.isEmpty }
 
   mutating func see(_ record: TraceRecord) {
     switch record {

@@ -31,7 +31,8 @@ extension SuiteRunner {
     for attempt in 1...attempts {
       // The stack of optimised code may lack the student's functions.
       let again = (isHung ? unoptimised : self).forAttempt(attempt).inspect(
-        scenario, seed: seed, alterations: alterations, from: first, lines: recorded, expectsHang: isHung)
+        scenario, seed: seed, alterations: alterations.limited(toShownPartOf: result), from: first,
+        lines: recorded, expectsHang: isHung)
       guard again.outcome == result.outcome else { continue }
       if isHung, again.diagnosis == nil, attempt < attempts { continue }
       // No two runs of a scattered scenario are alike, so the inspection fits only its own trace.

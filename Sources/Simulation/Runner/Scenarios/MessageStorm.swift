@@ -73,3 +73,17 @@ package struct MessageStorm {
     return Violation(Self.requirement, seen: "\(handlers), with no end in sight; \(messages).")
   }
 }
+
+extension Violation {
+  /// Whether the run ended in a message storm.
+  package var isMessageStorm: Bool { requirement.id == MessageStorm.requirement.id }
+}
+
+extension Alterations {
+  /// The alterations that repeat a run as far as it is shown. Describing the rest of a message storm would take seconds.
+  func limited(toShownPartOf run: SuiteRunner.SeedResult) -> Alterations {
+    var limited = self
+    if run.violation?.isMessageStorm == true { limited.stormEvent = run.eventsSeen }
+    return limited
+  }
+}

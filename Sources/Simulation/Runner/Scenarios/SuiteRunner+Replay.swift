@@ -3,9 +3,13 @@ import Localization
 /// Running a failure again, to see more of it.
 extension SuiteRunner {
   /// Runs a recorded failure again: what it comes to now, and the whole trace of it.
+  ///
+  /// - Parameter wasStorm: Whether it was a message storm, which is then run faster. The result is the same.
   public func replay(
-    _ scenario: Scenario, seed: UInt64, recorded: Outcome, alterations: Alterations = .none
+    _ scenario: Scenario, seed: UInt64, recorded: Outcome, wasStorm: Bool = false,
+    alterations: Alterations = .none
   ) -> SeedResult {
+    if wasStorm, let storm = replayStorm(scenario, seed, alterations) { return storm }
     // The traces of a run that is not deterministic are compared.
     var result = run(
       scenario, seed, recording: recorded == .nonDeterministic ? .trace : .traceWithSources, alterations,
@@ -28,6 +32,20 @@ extension SuiteRunner {
       result.parting = parting
     }
     return result
+  }
+
+  /// Takes the verdict from a run without details, and the trace from one that ends early. Nil if there is no storm now.
+  private func replayStorm(_ scenario: Scenario, _ seed: UInt64, _ alterations: Alterations) -> SeedResult? {
+    guard !scenario.isScattered else { return nil }
+    var storm = runSeed(scenario, seed, makePool(), recording: .trace, alterations: alterations)
+    guard storm.violation?.isMessageStorm == true else { return nil }
+    let shown = run(
+      scenario, seed, recording: .traceWithSources, alterations.limited(toShownPartOf: storm),
+      scrutiny: .recording)
+    guard shown.violation?.isMessageStorm == true, shown.eventsSeen == storm.eventsSeen else { return nil }
+    storm.trace = shown.trace
+    storm.recordsSeen = shown.recordsSeen
+    return storm
   }
 
   /// Programs for the tries that shrink a run with this outcome.

@@ -103,14 +103,18 @@ extension Trial {
         // Only the step that the watch interrupted remains.
         let begun = max(1, (nowMicroseconds - start + step - 1) / step)
         (time, step) = (min(end, start + begun * step), 0)
-      case .messageStorm:
-        shrinking.isUnconditional = true
-        if let place = counts.storm.place {
-          counts.rewind(to: place)
-          recording = recording.map { Array($0.prefix(place.recordedBytes)) }
-        }
-        throw counts.storm.violation(sent: counts.sentCounts)
+      case .messageStorm: try endMessageStorm()
       }
     }
+  }
+
+  /// Fails the run, and cuts its trace where the storm began.
+  func endMessageStorm() throws -> Never {
+    shrinking.isUnconditional = true
+    if let place = counts.storm.place {
+      counts.rewind(to: place)
+      recording = recording.map { Array($0.prefix(place.recordedBytes)) }
+    }
+    throw counts.storm.violation(sent: counts.sentCounts)
   }
 }

@@ -69,6 +69,7 @@ extension Trial {
         throw error
       }
     }
+    if let event = alterations.stormEvent, counts.storm.place?.events == event { try endMessageStorm() }
   }
 
   private func noteEvent(at time: Int) {

@@ -235,8 +235,6 @@ public final class HostedProcess {
       return true
     case (Inspection.lookupsFrameTag, .inspection) where inspectedBytes < Self.maxInspectedBytes:
       inspectedBytes += 4 * frame.count + 200
-      // A node in another language reports first. The engine then reports every key, because it has copied the disk.
-      guard lookups == nil else { return true }
       var reader = WireReader(frame.dropFirst())
       lookups = []
       while !reader.isAtEnd { lookups?.append(try reader.text()) }

@@ -72,6 +72,25 @@ struct EarlyResultTests {
     #expect(try store().latestFailure()?.shrunk?.contains(#""isUnfinished":true"#) == true)
   }
 
+  @Test func `The early line has the verdict's heading`() throws {
+    try course.insert("return", before: "context.reply(Orders(", in: server)
+    let result = try course.lab("test", "0C.once", "--quick")
+    let heading = "No progress: the server does not list its orders"
+    #expect(result.output.contains(heading), "\(result.output)")
+    #expect(result.errors.contains("A failure in 0C.once: " + heading), "\(result.errors)")
+  }
+
+  @Test func `lab replay takes the failure that was shown last, also if another was found first`() throws {
+    try course.insert("return", before: "context.reply(Orders(", in: server)
+    try course.insert("assert len(self.orders) < 4", before: "context.persist(", in: server)
+    let screen = try course.lab("test", "0C", "--seed", "1").output
+    let shown = try #require(screen.firstMatch(of: /lab replay (\d+) shows/)?.1)
+    #expect(shown != "1", "\(screen)")
+    #expect(try course.lab("replay", "--at", "1").output.hasPrefix("failure \(shown), "))
+    _ = try course.lab("replay", "1")
+    #expect(try course.lab("replay", "--at", "1").output.hasPrefix("failure 1, "))
+  }
+
   @Test func `Watch mode shows a quick result, continues with all seeds, and restarts on a save`() throws {
     let file = course.week.appendingPathComponent(server)
     try addBug()

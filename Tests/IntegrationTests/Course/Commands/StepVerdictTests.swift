@@ -3,9 +3,11 @@ import CourseFolder
 import Curriculum
 import Foundation
 import LabKit
+import Languages
 import Runner
 import SharedRecords
 import StudentCommands
+import Synchronization
 import TestSupport
 import Testing
 import Weeks
@@ -75,6 +77,18 @@ struct StepVerdictTests {
       verified += passed.count
     }
     #expect(verified > moves / 2)
+  }
+
+  @Test func `The optimising build is told how long a stage's remaining seeds will take`() throws {
+    let python = try PythonCourse("week0")
+    let course = Course(folder: python.folder)
+    let suite = course.asStarted(Week.week0.suite)
+    let tiers = EstimateRecorder()
+    let runner = SuiteRunner(program: try WeekBuild(suite, in: course).build(), baseSeed: 1, tiers: tiers)
+    var checker = StepChecker(suite, in: course, runner: runner)
+    let steps = try Handout(suite, .english).steps(#require(suite.stages.last))
+    #expect(try checker.firstFailure(among: steps) == nil)
+    #expect(tiers.estimates.withLock { $0.contains { $0 > .zero } })
   }
 
   @Test func `A visible test fails its step although the next scenario passes`() throws {
@@ -242,4 +256,15 @@ struct StepVerdictTests {
     let rows = screen.split(whereSeparator: \.isNewline).filter { $0.contains("✔ 0") }
     #expect(rows.count > 3 && rows.allSatisfy { $0.count <= columns && $0.contains("seeds") }, "\(screen)")
   }
+}
+
+private final class EstimateRecorder: OptimisingBuild {
+  let estimates = Mutex<[Duration]>([])
+  var optimised: String? { nil }
+
+  func optimise(ifRemaining work: Duration) { estimates.withLock { $0.append(work) } }
+  func optimiseIfOverdue() {}
+  func awaitOptimised() -> String? { nil }
+  func waitWhileOptimising(and isWaiting: () -> Bool) {}
+  func cost(of program: String) -> Double { 1 }
 }

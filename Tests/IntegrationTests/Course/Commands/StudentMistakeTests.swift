@@ -69,6 +69,19 @@ struct StudentMistakeTests {
     #expect(try run("lab replay --at \(event)", status: 1).contains("38 more printed lines"))
   }
 
+  @Test func `A disk key does not hide the elements that have its name`() throws {
+    try exercise.solve(
+      in: "try/ids",
+      adding: """
+        self.seen = {"latest": self.count}
+        context.persist("latest", self.count)
+        self.count = 0
+        """)
+    try run("lab test IA.partitions --seed 1 --seeds 1 --shrink-for 0s", status: 1)
+    let history = try run("lab replay --field latest", status: 1)
+    #expect(history.contains("seen['latest']") && history.contains("on the disk"), "\(history)")
+  }
+
   @Test func `A crash in a stage that has passed shows no step, and restoring brings the pass back`() throws {
     try run("lab next IA")
     try exercise.solve(in: "try/ids", adding: "raise KeyError")
@@ -78,6 +91,11 @@ struct StudentMistakeTests {
       "\(said)")
     #expect(try run("lab").contains("which passed on earlier code"))
     #expect(try run("lab restore && lab status").contains(/10\/10 +passed +\d runs/))
+  }
+
+  @Test func `A pass still counts after an editor has changed the contract's line endings`() throws {
+    try run("lab next IA && sed -i 's/$/\\r/' src/ids/contract.py")
+    #expect(try run("lab status").contains(/10\/10 +passed +1 run/))
   }
 
   @Test func `lab submit names a stage that has failed on this code, or was not tested on it`() throws {

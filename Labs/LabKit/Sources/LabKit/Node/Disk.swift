@@ -15,6 +15,11 @@ public struct Disk: Sendable {
   /// Stops the process if what is there is not a `Value`: a node that persisted one type and reads another is wrong.
   public func value<Value: Codable & Sendable>(_ type: Value.Type = Value.self, under key: String) -> Value? {
     Inspector.noteLookup(of: key)
+    return stored(type, under: key)
+  }
+
+  /// The same for the engine, whose reads are not the node's.
+  func stored<Value: Codable & Sendable>(_ type: Value.Type, under key: String) -> Value? {
     guard let place = place(of: key) else { return nil }
     switch values[place] {
     case .live(let value):

@@ -27,7 +27,7 @@ extension Disk {
   func writeForeignValues(to writer: inout WireWriter) {
     for key in names {
       writer.text(key)
-      writer.raw(value(ForeignData.self, under: key)?.bytes ?? [])
+      writer.raw(stored(ForeignData.self, under: key)?.bytes ?? [])
     }
   }
 }
