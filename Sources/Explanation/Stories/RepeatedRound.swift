@@ -35,7 +35,7 @@ struct RepeatedRound {
       ]
     }
     let rest: [Text] = steps.count > Self.maxSteps ? ["… and \(steps.count - Self.maxSteps) more"] : []
-    return [.row("This repeats until the deadline at \(deadline) ms:", nil, columns: columns, .bold)]
+    return [.row("This repeats until the deadline:", nil, columns: columns, .bold)]
       + StoryLine.wrapped(
         "  " + (steps.prefix(Self.maxSteps) + rest).joined(by: "; "), columns: columns, indent: "  ",
         atMost: limit - 1)

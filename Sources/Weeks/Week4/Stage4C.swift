@@ -254,7 +254,7 @@ extension Stage {
       throw clients.broken(
         .partIsolation,
         """
-        Only the \(down) service is down, but the \(part) section of a page is not fresh either: \
+        Only the \(down) service is failing, but the \(part) section of a page is not fresh either: \
         \(told.page[part].message).
         """, subjects: told.subjects(of: part))
     }
@@ -267,7 +267,7 @@ extension Stage {
       throw clients.broken(
         .cacheHoldsNewest,
         """
-        The \(down) service is down, and a page shows the cached \"\(text)\". An earlier page already \
+        The \(down) service is failing, and a page shows the cached \"\(text)\". An earlier page already \
         showed a newer piece, \"\(shown.text)\".
         """, subjects: [Subject(.value, shown.text), Subject(.value, text), Subject(.key, told.user)])
     case .missing:
@@ -276,7 +276,7 @@ extension Stage {
       throw clients.broken(
         .cacheFallback,
         """
-        The \(down) service is down and its section is missing, although a page requested \(age / 1_000) \
+        The \(down) service is failing and its section is missing, although a page requested \(age / 1_000) \
         ms earlier showed \"\(shown.text)\". That piece should be in the cache.
         """, subjects: [Subject(.value, shown.text), Subject(.key, told.user)])
     }

@@ -10,13 +10,12 @@ public struct RunSize: Hashable, Sendable {
   public var requests = 0
   public var virtualMilliseconds = 0
 
-  /// "12 events on 3 nodes, 2 faults, 4 requests"
+  /// "12 events on 3 nodes, 4 requests". The faults are left out, because a screen lists them in other units.
   public var words: Text {
     let events: Text = events == 1 ? "1 event" : "\(events) events"
     let nodes: Text = nodes == 1 ? "1 node" : "\(nodes) nodes"
-    let faults: Text = faults == 1 ? "1 fault" : "\(faults) faults"
     let requests: Text = requests == 1 ? "1 request" : "\(requests) requests"
-    return "\(events) on \(nodes), \(faults), \(requests)"
+    return "\(events) on \(nodes), \(requests)"
   }
 
   /// The size of a run in which nothing has happened.

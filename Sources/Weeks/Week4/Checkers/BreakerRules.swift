@@ -112,7 +112,7 @@ public struct BreakerRules: Sendable {
       throw violation(
         .closedBreakerAdmits,
         """
-        \(call) to \(service) was rejected at \(words(time)), but the breaker must still be closed: \
+        \(call) to \(service) was rejected at \(words(time)), but the breaker must be closed: \
         \(words(outcomes)).
         """, calls: [call, outcomes.last?.call])
     case .halfOpen(let since, let succeeded, nil):
