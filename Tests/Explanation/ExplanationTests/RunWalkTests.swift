@@ -65,7 +65,7 @@ struct RunWalkTests {
     var walk = try walk()
     #expect(
       try type("g 1", "s 1", in: &walk).hasPrefix(
-        "n1  follower of term 0 · no vote · go in 5 ms · has received no message yet")
+        "n1  follower of term 0 · no vote · go in 5 ms · no message since its start")
     )
     #expect(try type("v", "s n1", in: &walk).contains("leader of term 1"))
     #expect(try type("/go fires", "g 4", "s 2", in: &walk).contains("ask from n1 is in flight"))

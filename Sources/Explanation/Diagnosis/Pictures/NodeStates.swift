@@ -107,7 +107,7 @@ package struct NodeStates: Sendable {
       let rest = max(0, (due - endMicroseconds) / 1_000)
       return Int(name) == nil ? "\(name) in \(rest) ms" : "timer \(name) in \(rest) ms"
     }
-    guard let heard = state.heard else { return (parts + ["has received no message yet"]).joined(by: " · ") }
+    guard let heard = state.heard else { return (parts + ["no message since its start"]).joined(by: " · ") }
     let silence = endMicroseconds - heard.timeMicroseconds
     if silence >= RunEnd.minSilenceMicroseconds || parts.count < 3 {
       parts.append("heard from n\(heard.from ?? 0) \(silence / 1_000) ms ago")
