@@ -13,7 +13,7 @@ struct SampleTestTests {
     [(exercise: $0, language: "python"), (exercise: $0, language: "swift")]
   }
 
-  @Test(arguments: Sweep.cases(cases, unit: \.exercise) { $0.language == "python" || $0.exercise == "paxos" })
+  @Test(arguments: cases)
   func `It fails on the starter, and passes on the solution`(exercise: String, language: String) throws {
     var catalog = ExerciseCatalog()
     catalog.load(nil, runsChecks: true, beside: Suites.all)

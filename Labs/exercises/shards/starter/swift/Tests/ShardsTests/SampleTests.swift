@@ -5,7 +5,9 @@ import Testing
 
 /// Stands in for the controller and the logs. It commits each entry at once, and sends it only to its proposer.
 struct SimpleLog: ExerciseNode {
-  typealias Reply = StoreReply
+  // LabKit has types with these names too.
+  typealias Request = Shards.StoreRequest
+  typealias Reply = Shards.StoreReply
 
   var count = 0
 
@@ -13,7 +15,7 @@ struct SimpleLog: ExerciseNode {
 
   mutating func start(from disk: Disk, _ context: inout Context<Self>) {}
 
-  mutating func handle(_ request: StoreRequest, replyTo token: Token, _ context: inout Context<Self>) {}
+  mutating func handle(_ request: Request, replyTo token: Token, _ context: inout Context<Self>) {}
 
   mutating func receive(_ message: ReplicaMessage, from sender: NodeID, _ context: inout Context<Self>) {
     guard case .propose(let entry) = message else { return }
@@ -35,7 +37,7 @@ struct SampleTests {
 
   @Test func anAppendGoesThroughTheLog() throws {
     for node in 1...5 { try world.perform(.boot(node: node)) }
-    let request = StoreRequest.append(key: "k0", text: "a", client: 1, sequence: 1)
+    let request = Shards.StoreRequest.append(key: "k0", text: "a", client: 1, sequence: 1)
     try world.perform(.request(node: 5, client: 1, operation: 1, atMicroseconds: 0, body: request.wireBytes))
     _ = try world.advance(until: 1_000_000)
 
