@@ -25,6 +25,8 @@ struct EventQueue {
 
   var count: Int { messages.count + others.count }
 
+  var messageCount: Int { messages.count }
+
   mutating func push(_ event: PendingEvent) {
     if event.kind == .message { messages.push(event) } else { others.push(event) }
   }

@@ -3,6 +3,10 @@
   @exclusivity(unchecked) private(set) var kinds: [Int32] = []
   @exclusivity(unchecked) private var uses: [Int32] = []
   @exclusivity(unchecked) private var free: [Int32] = []
+  /// The copies of all messages that have neither arrived nor been lost.
+  @exclusivity(unchecked) private(set) var copiesInFlight: Int = 0
+  /// The count of uses that marks a free slot.
+  private static var unused: Int32 { -1 }
   /// If set, the kind of every message in a run that is not drawn.
   @exclusivity(unchecked) @usableFromInline final var commonKind: Int32?
 
@@ -12,6 +16,7 @@
   @usableFromInline final func newSlot(kind: Int32) -> Int32 {
     if let slot = free.popLast() {
       kinds[Int(slot)] = kind
+      uses[Int(slot)] = 0
       return slot
     }
     kinds.append(kind)
@@ -21,18 +26,29 @@
 
   final func kind(_ slot: Int32) -> Int32 { kinds[Int(slot)] }
 
-  final func retain(_ slot: Int32) { uses[Int(slot)] += 1 }
+  final func retain(_ slot: Int32) {
+    precondition(uses[Int(slot)] != Self.unused)
+    uses[Int(slot)] += 1
+    copiesInFlight += 1
+  }
 
   /// Counts an arrival. True if it was the last: the slot is free, and what lies in it may be taken out.
   final func consume(_ slot: Int32) -> Bool {
+    precondition(uses[Int(slot)] > 0)
     uses[Int(slot)] -= 1
+    copiesInFlight -= 1
     guard uses[Int(slot)] == 0 else { return false }
-    free.append(slot)
+    freeEmptied(slot)
     return true
   }
 
   /// Frees a slot whose message was taken out.
-  final func freeEmptied(_ slot: Int32) { free.append(slot) }
+  final func freeEmptied(_ slot: Int32) {
+    // A slot is freed once, and only when no copy of its message is in flight.
+    precondition(uses[Int(slot)] == 0)
+    uses[Int(slot)] = Self.unused
+    free.append(slot)
+  }
 
   /// Counts an arrival that nobody looks at.
   final func release(_ slot: Int32) {
@@ -41,8 +57,9 @@
 
   /// Frees a slot that nobody waits for.
   final func releaseIfUnused(_ slot: Int32) {
+    precondition(uses[Int(slot)] != Self.unused)
     guard uses[Int(slot)] == 0 else { return }
-    free.append(slot)
+    freeEmptied(slot)
     discard(slot)
   }
 

@@ -8,7 +8,7 @@ final class ControlledLinks {
   /// By link, when its latest message arrives. Only FIFO links need it.
   private var lastArrivals: [Int]
   /// The messages that have reached the end of a held link.
-  fileprivate var waiting: [PendingEvent] = []
+  fileprivate(set) var waiting: [PendingEvent] = []
 
   fileprivate init(linkCount: Int) {
     isHeld = Array(repeating: false, count: linkCount)

@@ -277,6 +277,8 @@
     while !isHalted {
       if calls >= nextTurn { takeTurns() }
       guard let event = queue.popFirst(until: time) else { break }
+      // Time never decreases.
+      precondition(event.time >= now)
       if event.time > now {
         now = event.time
         if now >= secondEnd { beginSecond() }
@@ -302,7 +304,10 @@
   /// Advances like `advance(until:stopsOnReply:)`, and stops at the end of the first step in which a node has told something
   /// new: messages and timers alone are no news.
   func advance(until time: Int, stopsOnReply: Bool, step: Int) throws -> AdvanceEnd {
-    defer { hasNews = false }
+    defer {
+      hasNews = false
+      assertInvariants()
+    }
     repeat {
       let end = try advance(until: step > 0 ? min(time, now + step) : time, stopsOnReply: stopsOnReply)
       if end != .time || hasNews { return end }
@@ -401,6 +406,7 @@
   }
 
   private func call(_ index: Int, _ event: NodeEvent) throws {
+    precondition(processes[index].isUp)
     calls += 1
     hasNews = hasNews || hasOutput
     hasOutput = false
@@ -610,7 +616,7 @@
         : stream.next(in: profile.delayMicroseconds)
       messages.retain(slot)
       var event = PendingEvent(
-        time: now + delay, tie: Mixing.combine(seed, UInt64(copy)), kind: .message,
+        time: now + max(0, delay), tie: Mixing.combine(seed, UInt64(copy)), kind: .message,
         node: UInt8(receiver), from: UInt8(index + 1), slot: slot, number: number)
       controlledLinks?.keepOrder(of: &event, on: link)
       queue.push(event)
@@ -666,6 +672,8 @@
   }
 
   private func takeRequest(_ slot: Int32) -> (body: [UInt8], token: Token)? {
+    // A request's slot is freed once.
+    precondition(requests[Int(slot)] != nil)
     freeRequests.append(slot)
     return requests[Int(slot)].take()
   }
