@@ -1,5 +1,5 @@
 import Foundation
-import LabKit
+@_spi(Checker) import LabKit
 import Localization
 import Platform
 import Runner
@@ -20,12 +20,12 @@ struct NodeWorker: ~Copyable {
   private var waiting: [Int: ReplyHandler] = [:]
   private var lastOperation = 0
   private var lastLook = 0
-  private var fields = Array(repeating: 0, count: 8)
+  private var status: SIMD8<Int64> = .zero
   /// What the node has sent and answered since its disk was in sync, in order.
   ///
   /// Nobody may learn what is not on the disk yet, and the disk takes longer than most handlers. So events that are due at
   /// once share one sync, as transactions do in a database (group commit).
-  private var held: [NodeEffect] = []
+  private var held: [Outgoing] = []
 
   init(_ node: LiveNode, in cluster: LiveCluster) throws {
     self.node = node
@@ -69,7 +69,7 @@ struct NodeWorker: ~Copyable {
       self.process = process
       try process.send(World<EncodedMessage>.frameToMakeNode(ownNumber, placement.configuration))
       node.mailbox.open()
-      fields = Array(repeating: 0, count: 8)
+      status = .zero
       node.update {
         $0.process = .running
         $0.pid = process.pid
@@ -162,49 +162,63 @@ struct NodeWorker: ~Copyable {
     } catch { end(because: error) }
   }
 
-  private mutating func handle(_ event: NodeEvent) throws {
+  private mutating func handle(_ event: FrameEvent) throws {
     guard let process else { return }
     let now = Clock.uptimeMicroseconds
-    try process.send(
-      event.frame(
-        uptimeMicroseconds: now, wallMicroseconds: Clock.wallMicroseconds,
-        randomSeed: .random(in: .min ... .max)))
-    let result = try NodeResult(frame: process.receive(), fields: &fields)
-    for effect in result.effects { try bringAbout(effect, at: now) }
-    let fields = fields
+    var writer = WireWriter()
+    event.write(
+      uptimeMicroseconds: now, wallMicroseconds: Clock.wallMicroseconds, randomSeed: .random(in: .min ... .max),
+      to: &writer)
+    try process.send(writer.bytes)
+    var messages: [EncodedMessage] = []
+    var effects: [FrameEffect] = []
+    let claims = try ResultFrame.read(
+      process.receive(), message: { messages.append($0) }, effect: { effects.append($0) })
+    try ResultFrame.apply(claims: claims, of: ownNumber, to: &status)
+    for effect in effects { try bringAbout(effect, of: messages, at: now) }
+    let fields = status.indices.map { Int(status[$0]) }
     let before = node.state.fields
     guard fields != before else { return }
     node.update { $0.fields = fields }
     cluster.claimsChanged(node, from: before, to: fields)
   }
 
-  private mutating func bringAbout(_ effect: NodeEffect, at now: Int) throws {
+  private mutating func bringAbout(_ effect: FrameEffect, of messages: [EncodedMessage], at now: Int) throws {
     switch effect {
     case .persist(let key, let value): try disk.set(value, under: key)
     case .setTimer(let name, let delay):
       // A timer that is never to run out may have the longest time there is.
       node.mailbox.put(.timer(name), dueMicroseconds: now + min(delay, Int.max - now))
     case .cancelTimer(let name): node.mailbox.cancelTimer(name)
-    case .send, .reply:
-      if disk.isDirty || !held.isEmpty { held.append(effect) } else { tell(effect) }
+    case .send(let index, let receiver): tellWhenSynced(.message(messages[index], to: receiver))
+    case .reply(let token, let body): tellWhenSynced(.reply(token, body: body))
     case .output: break
     }
+  }
+
+  private mutating func tellWhenSynced(_ outgoing: Outgoing) {
+    if disk.isDirty || !held.isEmpty { held.append(outgoing) } else { tell(outgoing) }
   }
 
   /// Brings the disk in sync, and tells the others what waited for that.
   private mutating func letGo() {
     guard !held.isEmpty else { return }
     do { try disk.sync() } catch { return end(because: error) }
-    for effect in held { tell(effect) }
+    for outgoing in held { tell(outgoing) }
     held = []
   }
 
-  private mutating func tell(_ effect: NodeEffect) {
-    switch effect {
-    case .send(let kind, let body, let receiver):
-      cluster.send(kind, body, from: node.number, to: receiver)
+  private mutating func tell(_ outgoing: Outgoing) {
+    switch outgoing {
+    case .message(let message, let receiver):
+      cluster.send(message.kind, message.bytes, from: node.number, to: receiver)
     case .reply(let token, let body): waiting.removeValue(forKey: token.operation)?(body)
-    default: break
     }
   }
+}
+
+/// An effect that others can see.
+private enum Outgoing {
+  case message(EncodedMessage, to: Int)
+  case reply(Token, body: [UInt8])
 }

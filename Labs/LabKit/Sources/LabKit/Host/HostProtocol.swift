@@ -82,98 +82,43 @@ final class RemoteNode {
   ) throws {
     if case .start = event { try processes.boot(node) }
     writer.bytes.removeAll(keepingCapacity: true)
-    writer.byte(HostRequest.event.rawValue)
-    writer.word(UInt64(bitPattern: Int64(environment.uptimeMicroseconds)))
-    writer.word(UInt64(bitPattern: Int64(environment.wallMicroseconds)))
-    writer.word(processes.randomSeed(environment.randomSeed))
-    switch event {
-    case .start(let disk):
-      writer.byte(1)
-      writer.unsigned(UInt64(disk.values.count))
-      for (key, value) in zip(disk.names, disk.values) {
-        writer.text(key)
-        writer.raw(try value.bytes())
-      }
-    case .message(let slot, let isLast, let sender):
-      writer.byte(2)
-      writer.integer(sender)
-      writer.raw(try take(slot, isLast))
-    case .timer(let name):
-      writer.byte(3)
-      writer.text(names.text(name))
-    case .request(let body, let token):
-      writer.byte(4)
-      writer.integer(token.client)
-      writer.integer(token.operation)
-      writer.raw(body)
-    }
-    try read(processes.exchange(node, writer.bytes), isDescribed: environment.notesSources, into: &result)
-    try recorder.note(result.claims.bytes)
+    try framed(event).write(
+      uptimeMicroseconds: environment.uptimeMicroseconds, wallMicroseconds: environment.wallMicroseconds,
+      randomSeed: processes.randomSeed(environment.randomSeed), to: &writer)
+    let claims = try ResultFrame.read(
+      processes.exchange(node, writer.bytes),
+      message: { result.slots.append(try store($0, environment.notesSources)) },
+      effect: { add($0, to: &result) })
+    result.claims.bytes.append(contentsOf: claims)
+    try ResultFrame.apply(claims: claims, of: node, to: &recorder.status)
     result.status = recorder.status
   }
 
-  private func read(_ frame: ArraySlice<UInt8>, isDescribed: Bool, into result: inout HandlerResult) throws {
-    var reader = WireReader(frame)
-    guard try reader.byte() == HostAnswer.result.rawValue else {
-      throw WireError.malformed(what: "a reply that is not a result", offset: 0)
+  private func framed(_ event: NodeEvent) throws -> FrameEvent {
+    switch event {
+    case .start(let disk): .start(try zip(disk.names, disk.values).map { ($0, try $1.bytes()) })
+    case .message(let slot, let isLast, let sender): .message(sender: sender, body: try take(slot, isLast))
+    case .timer(let name): .timer(names.text(name))
+    case .request(let body, let token): .request(token, body: body)
     }
-    for _ in 0..<(try reader.count()) {
-      let message = EncodedMessage(kind: try reader.text(), bytes: try reader.array())
-      result.slots.append(try store(message, isDescribed))
-    }
-    for _ in 0..<(try reader.count()) {
-      switch try reader.byte() {
-      case 1:
-        let message = try reader.integer()
-        guard result.slots.indices.contains(message) else {
-          throw WireError.malformed(what: "a send of message \(message)", offset: reader.offset)
-        }
-        result.effects.append(
-          .send(message: Int32(message), to: Int32(truncatingIfNeeded: try reader.integer())))
-      case 2:
-        let name = names.number(of: try reader.text())
-        // A context sends none below zero. What another sends must not overflow the clock.
-        result.effects.append(.setTimer(name, delayMicroseconds: max(0, try reader.integer())))
-      case 3: result.effects.append(.cancelTimer(names.number(of: try reader.text())))
-      case 4:
-        let key = names.number(of: try reader.text())
-        result.values.append(.encoded(try reader.array()))
-        result.effects.append(.persist(key: key, value: Int32(result.values.count - 1)))
-      case 5:
-        let token = Token(client: try reader.integer(), operation: try reader.integer())
-        result.replies.append((try reader.array(), token))
-        result.effects.append(.reply(Int32(result.replies.count - 1)))
-      case 6:
-        result.outputs.append(try reader.raw())
-        result.effects.append(.output(Int32(result.outputs.count - 1)))
-      default: throw WireError.malformed(what: "an unknown effect", offset: reader.offset)
-      }
-    }
-    result.claims.bytes.append(contentsOf: try reader.raw())
   }
-}
 
-extension ClaimRecorder {
-  /// Checks claims that come from a process that nobody trusts, and brings the status up to date: they may hold its own
-  /// node's statuses and logs, and nothing else.
-  mutating func note(_ claims: [UInt8]) throws(WireError) {
-    var reader = WireReader(claims)
-    while !reader.isAtEnd {
-      let tag = try reader.byte()
-      let claimant = try reader.byte()
-      guard Int(claimant) == node else {
-        throw .malformed(what: "n\(node) makes a claim for node \(claimant)", offset: reader.offset)
-      }
-      switch tag {
-      case TraceTag.log.rawValue:
-        _ = try reader.integer()
-        for _ in 0..<(try reader.count()) {
-          _ = try reader.integer()
-          _ = try reader.unsigned()
-        }
-      case TraceTag.status.rawValue: try status.readChanges(&reader)
-      default: throw .malformed(what: "a claim of kind \(tag)", offset: reader.offset)
-      }
+  private func add(_ effect: FrameEffect, to result: inout HandlerResult) {
+    switch effect {
+    case .send(let message, let receiver):
+      result.effects.append(.send(message: Int32(message), to: Int32(truncatingIfNeeded: receiver)))
+    case .setTimer(let name, let delay):
+      result.effects.append(.setTimer(names.number(of: name), delayMicroseconds: delay))
+    case .cancelTimer(let name): result.effects.append(.cancelTimer(names.number(of: name)))
+    case .persist(let key, let value):
+      result.values.append(.encoded(value))
+      result.effects.append(.persist(key: names.number(of: key), value: Int32(result.values.count - 1)))
+    case .reply(let token, let body):
+      result.replies.append((body, token))
+      result.effects.append(.reply(Int32(result.replies.count - 1)))
+    case .output(let body):
+      result.outputs.append(body)
+      result.effects.append(.output(Int32(result.outputs.count - 1)))
     }
   }
 }
