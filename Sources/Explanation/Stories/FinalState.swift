@@ -69,7 +69,7 @@ struct FinalState {
     let table =
       picture.violation.index == nil ? [] : explainer.table(of: picture, after: last, columns: columns)
     let showsTimers = isLong && picture.facts.kind != .safety
-    guard showsTimers || table.isEmpty && !picture.roles.isEmpty && picture.violation.subjects == nil else {
+    guard showsTimers || table.isEmpty && explainer.showsStatuses && picture.violation.subjects == nil else {
       return table
     }
     let states = showsTimers ? NodeStates(picture) : NodeStates(picture, after: last + 1)

@@ -33,10 +33,10 @@ private struct CafeMonitor: SafetyMonitor {
     }
   }
 
-  mutating func observe(_ record: TraceRecord) throws {
-    try rules.check(record)
-    if case .crashed = record { isListDue = true }
-    guard case .replied(_, _, let operation, true, let body) = record else { return }
+  mutating func observe(_ event: TraceEvent) throws {
+    try rules.check(event)
+    if case .crashed = event.kind { isListDue = true }
+    guard case .replied(let operation, let body) = event.kind else { return }
     let reply = try CafeReply(wireBytes: body)
     if operation != Self.listOperation {
       replies[operation] = reply

@@ -1,5 +1,6 @@
 import Checkers
 import LabKit
+import Runner
 
 /// Week 0's safety rules, for the requests that a customer has made.
 struct CafeRules: Hashable, Sendable {
@@ -9,8 +10,8 @@ struct CafeRules: Hashable, Sendable {
   var items: [String] { requests.compactMap { if case .order(let item) = $0 { item } else { nil } } }
 
   /// Checks the number of orders that the server reports.
-  func check(_ record: TraceRecord) throws(Violation) {
-    guard case .status(CafeRun.server, let fields) = record, fields[0] > items.count else { return }
+  func check(_ event: TraceEvent) throws(Violation) {
+    guard event.node == CafeRun.server, case .status(let fields) = event.kind, fields[0] > items.count else { return }
     throw Violation(
       .processedOnce,
       seen: "n1 has processed \(fields[0]) orders, but the customer has placed only \(items.count).",

@@ -17,9 +17,7 @@ final class CafeRun {
   init(_ trial: Trial) throws {
     self.trial = trial
     try trial.start()
-    trial.observe = { [unowned self] _, record in
-      try rules.check(record)
-    }
+    trial.observe(.outcomes) { [unowned self] in try rules.check($0) }
   }
 
   func loseMessages() { trial.setAllLinks(LinkProfile(lossPartsPerMillion: 300_000)) }

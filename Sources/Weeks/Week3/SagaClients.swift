@@ -58,17 +58,16 @@ final class SagaClients {
     run = ServiceRun(
       trial, service: Self.service, client: 2, answerMilliseconds: SagaBounds.answerMilliseconds,
       answered: .serviceAnswersInTime)
-    trial.observesOnlyNews = true
-    trial.observe = { [unowned self] _, record in try observe(record) }
+    trial.observe(.outcomes) { [unowned self] in try observe($0) }
     trial.register(self)
     if isCalm { trial.cancelHandOver() }
   }
 
   // MARK: Watching
 
-  private func observe(_ record: TraceRecord) throws {
-    if case .replied(_, _, let request, true, let body) = record { return try hear(body, to: request) }
-    try rules.observe(record)
+  private func observe(_ event: TraceEvent) throws {
+    if case .replied(let request, let body) = event.kind { return try hear(body, to: request) }
+    try rules.observe(event)
   }
 
   // MARK: Clients

@@ -28,10 +28,10 @@ private struct SagaMonitor: SafetyMonitor {
     if token == Self.question.token { isAsking = true }
   }
 
-  mutating func observe(_ record: TraceRecord) throws {
-    try rules.observe(record)
-    if case .crashed = record { isAsking = false }
-    if case .replied(SagaClients.service, _, let operation, true, let body) = record {
+  mutating func observe(_ event: TraceEvent) throws {
+    try rules.observe(event)
+    if case .crashed = event.kind { isAsking = false }
+    if event.node == SagaClients.service, case .replied(let operation, let body) = event.kind {
       let reply = try SagaReply(wireBytes: body)
       guard operation == Self.question.token.operation else {
         isAccepted = isAccepted || reply == .started

@@ -86,7 +86,7 @@ extension HealingClients {
       trial.watch(watch) { [unowned trial] hit, effect in
         // A supervisor that pings sends other messages first.
         guard !isDone, case .send(_, let kind) = hit.effects[effect ?? 0],
-          !trial.isComposed || TraceRecord.label(ofMessage: kind) == "lead"
+          !trial.isComposed || TraceMessage.kind(in: kind) == "lead"
         else { return }
         isDone = true
         if falls {

@@ -70,7 +70,7 @@ final class ProxyTrace {
     case .delivered(let node, let sender, _, let number):
       (self.node, handled) = (node, links[[sender, node]]?.dropFirst(number - 1).first)
       if node == proxy, let handled { add(.received(handled), at: time) }
-    case .sent(let receiver, let kind, _): send(TraceRecord.label(ofMessage: kind), to: receiver, at: time)
+    case .sent(let receiver, let kind, _): send(TraceMessage.kind(in: kind), to: receiver, at: time)
     case .started, .timerSet, .timerCancelled, .persisted, .replied, .output, .status, .log, .crashed,
       .paused, .resumed, .lost, .faultChanged, .continued, .weighed, .diskWeighed, .source:
       return

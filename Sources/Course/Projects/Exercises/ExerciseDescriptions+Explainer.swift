@@ -8,6 +8,10 @@ extension ExerciseDescriptions: WeekExplainer {
   var followedSubjects: Set<Subject.Kind> { [] }
   var needsTimer: Bool { false }
 
+  var rebuildsStateFromPeers: Bool { false }
+
+  var showsStatuses: Bool { false }
+
   func leader(in states: NodeStates) -> Int? { nil }
 
   func summary(of node: Int, in states: NodeStates) -> [Text] { [] }

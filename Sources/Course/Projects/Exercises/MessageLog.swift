@@ -1,4 +1,5 @@
 import LabKit
+import Runner
 
 /// Follows the messages in a trace that has their sizes, and knows which are still in flight.
 final class MessageLog {
@@ -10,31 +11,26 @@ final class MessageLog {
 
   /// In the order in which they were sent. The checks know a message by its index here.
   private(set) var sent: [LinkMessage] = []
-  /// By link, the indices of its messages.
-  private var indices: [Link: [Int]] = [:]
+  private var indices: [LinkMessage: Int] = [:]
   /// By index, the copies in flight that no script has delivered or dropped.
   private var copies: [Int: Int] = [:]
   /// By index, the copies that a script has delivered or dropped, and whose records are still to come.
   private var steeredCopies: [Int: Int] = [:]
-  private var sender: Int = 0
-  private var nodesThatPersisted: Set<Int> = []
-  private var fate: SendFate = .ordinary
+  /// By node, the latest handler that has persisted something.
+  private var persistingHandlers: [Int: Int] = [:]
 
-  func see(_ record: TraceRecord) -> Event? {
-    switch record {
-    case .started(let node, _), .timerFired(let node, _), .requested(let node, _, _): beginHandler(of: node)
-    case .continued(let node): sender = node
-    case .persisted: nodesThatPersisted.insert(sender)
-    case .sent(_, _, let code): fate = SendFate(rawValue: code) ?? .ordinary
-    case .weighed(let receiver, let size):
-      return .sent(add(to: receiver), size: size, followsPersist: nodesThatPersisted.contains(sender))
-    case .delivered(let node, let from, _, let number):
-      beginHandler(of: node)
-      return endCopy(number, on: Link(from: from, to: node)).map(Event.received)
-    case .lost(let node, let from, _, let number): _ = endCopy(number, on: Link(from: from, to: node))
-    case .timerSet, .timerCancelled, .replied, .output, .status, .log, .crashed, .paused, .resumed,
-      .faultChanged, .diskWeighed, .source:
-      break
+  func see(_ event: TraceEvent) -> Event? {
+    switch event.kind {
+    case .persisted: persistingHandlers[event.node] = event.handler
+    case .sent(let message, let fate):
+      if fate != .lost { copies[sent.count] = fate == .duplicated ? 2 : 1 }
+      indices[message.id] = sent.count
+      sent.append(message.id)
+    case .weighed(let message, let size):
+      return .sent(message.id, size: size, followsPersist: persistingHandlers[event.node] == event.handler)
+    case .received(let message): return endCopy(of: message.id).map(Event.received)
+    case .lost(let message): _ = endCopy(of: message.id)
+    default: break
     }
     return nil
   }
@@ -53,24 +49,9 @@ final class MessageLog {
 
   func addCopy(of index: Int) { copies[index, default: 0] += 1 }
 
-  private func beginHandler(of node: Int) {
-    sender = node
-    nodesThatPersisted.remove(node)
-  }
-
-  private func add(to receiver: Int) -> LinkMessage {
-    let link = Link(from: sender, to: receiver)
-    if fate != .lost { copies[sent.count] = fate == .duplicated ? 2 : 1 }
-    indices[link, default: []].append(sent.count)
-    let message = LinkMessage(from: sender, to: receiver, number: indices[link]?.count ?? 0)
-    sent.append(message)
-    return message
-  }
-
   /// Nil if there is no such message. A student's process may have written the trace.
-  private func endCopy(_ number: Int, on link: Link) -> Int? {
-    guard let known = indices[link], number >= 1, number <= known.count else { return nil }
-    let index = known[number - 1]
+  private func endCopy(of message: LinkMessage) -> Int? {
+    guard let index = indices[message] else { return nil }
     if steeredCopies[index] != nil { steeredCopies.decrement(index) } else { copies.decrement(index) }
     return index
   }

@@ -66,19 +66,19 @@ final class RunChecks: ClientCode {
   /// Has the trial report to the checks. It reads every record only if they see messages.
   func beginObserving() {
     trial.provideNodes(handle)
-    trial.observe = { [self] in try observe($1, at: $0) }
-    trial.observesOnlyNews = observed?.messageTags == nil
+    trial.observe(observed?.messageTags == nil ? .outcomes : .everything, observe)
     if let tags = observed?.messageTags { trial.commandAlways(.control(.showMessages(tags: tags))) }
   }
 
-  private func observe(_ record: TraceRecord, at time: Int) throws {
-    if observed?.messageTags != nil, let event = messages.see(record) { try observe(event, at: time) }
-    if case .replied(let node, _, let operation, true, let body) = record {
-      try observe(body, from: node, operation: operation, at: time)
-    } else if case .output(let node, let body) = record {
-      try observe(body, from: node, operation: 0, at: time)
-    } else if case .started(let node, let boot) = record, boot > 1, observed?.seesRestarts == true {
-      try ask(.restarted(state(at: time), node: node))
+  private func observe(_ event: TraceEvent) throws {
+    let time = event.microseconds
+    if observed?.messageTags != nil, let change = messages.see(event) { try observe(change, at: time) }
+    switch event.kind {
+    case .replied(let request, let body): try observe(body, from: event.node, operation: request, at: time)
+    case .output(let body): try observe(body, from: event.node, operation: 0, at: time)
+    case .started(boot: 2...) where observed?.seesRestarts == true:
+      try ask(.restarted(state(at: time), node: event.node))
+    default: break
     }
   }
 

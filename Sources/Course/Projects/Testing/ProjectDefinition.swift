@@ -42,9 +42,10 @@ struct ProjectDefinition: Sendable {
     }
   }
 
-  /// Throws if the record says that an invariant has failed.
-  func checkInvariants(_ record: TraceRecord, among nodes: ClosedRange<Int>) throws {
-    guard case .output(let node, let body) = record else { return }
+  /// Throws if the event says that an invariant has failed.
+  func checkInvariants(_ event: TraceEvent, among nodes: ClosedRange<Int>) throws {
+    guard case .output(let body) = event.kind else { return }
+    let node = event.node
     var violation = try violation(
       WireCodec.decode(ProjectFailure.self, from: body), among: nodes,
       fallback: "The invariant was false after a handler of n\(node).")

@@ -54,12 +54,12 @@ private struct RequestMonitor: SafetyMonitor {
     waitingClients.insert(token.client)
   }
 
-  mutating func observe(_ record: TraceRecord) throws {
-    if case .replied(_, let client, _, true, _) = record {
+  mutating func observe(_ event: TraceEvent) throws {
+    if case .replied(_, let client, _, true, _) = event.record {
       waitingClients.remove(client)
       hasReply = true
     }
-    try definition.checkInvariants(record, among: nodes)
+    try definition.checkInvariants(event, among: nodes)
   }
 }
 

@@ -21,8 +21,7 @@ struct ProjectRun {
   }
 
   func perform() throws {
-    trial.observesOnlyNews = true
-    trial.observe = { [definition, nodes = trial.nodes] in try definition.checkInvariants($1, among: nodes) }
+    trial.observe(.outcomes) { try definition.checkInvariants($0, among: trial.nodes) }
     try trial.start()
     let faults = ProjectFaults(trial, plan)
     try faults.run(rounds: plan.rounds, work: clients.work)

@@ -87,8 +87,7 @@ struct Evidence {
   /// The last restart of a blamed node, if it has lost something of a subject, or the node is stuck on one since.
   private mutating func followLastRestart(_ end: RunEnd) {
     let suspects = end.suspects
-    // A node with a replicated log rebuilds its state from that.
-    guard picture.roles.isEmpty, !picture.subjects.isEmpty else { return }
+    guard !picture.facts.explainer.rebuildsStateFromPeers, !picture.subjects.isEmpty else { return }
     let restart = events.last { event in
       let isStuck = picture.facts.kind == .progress && event.node == suspects.first
       return event.boot ?? 1 > 1 && suspects.contains(event.node)

@@ -8,6 +8,10 @@ package protocol WeekExplainer: Sendable {
   var followedSubjects: Set<Subject.Kind> { get }
   /// Whether a running node always needs a timer.
   var needsTimer: Bool { get }
+  /// Whether a restarted node gets its state back from its peers, so that the restart itself loses nothing.
+  var rebuildsStateFromPeers: Bool { get }
+  /// Whether the nodes' statuses help with a failure that names no data.
+  var showsStatuses: Bool { get }
   /// The node that drives the others, such as the current leader.
   func leader(in states: NodeStates) -> Int?
   /// Adds notes and a `meaning` to the events of a picture.
@@ -45,6 +49,8 @@ package struct EventMeaning: Sendable {
 struct PlainExplainer: WeekExplainer {
   let followedSubjects: Set<Subject.Kind> = []
   let needsTimer: Bool = false
+  let rebuildsStateFromPeers: Bool = false
+  let showsStatuses: Bool = false
 
   func leader(in states: NodeStates) -> Int? { nil }
 

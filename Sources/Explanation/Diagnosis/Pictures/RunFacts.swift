@@ -163,7 +163,7 @@ public struct RunFacts: Codable, Sendable, Hashable {
   /// A record whose message is labelled as in the student's programming language.
   func relabelled(_ record: TraceRecord, with names: CodeNames) -> TraceRecord {
     func words(_ kind: String) -> String {
-      let label = TraceRecord.label(ofMessage: kind)
+      let label = TraceMessage.kind(in: kind)
       return names.label(label, in: program) + kind.dropFirst(label.count)
     }
     guard !names.replacements.isEmpty else { return record }

@@ -68,7 +68,8 @@ extension RunPicture {
     var handlers: [Int?] = []
     var latest: [Int: Int] = [:]
     var count = 0
-    try read(trace, limit: facts.recordCount ?? .max) { _, record in
+    try read(trace, limit: facts.recordCount ?? .max, each: { event in
+      let record = event.record
       guard record.isPictured else { return }
       if let node = record.handlingNode, !facts.isGiven(node) {
         count += 1
@@ -79,7 +80,7 @@ extension RunPicture {
       } else {
         handlers.append(nil)
       }
-    }
+    })
     let shown = Array(handlers.suffix(maxEvents))
     return number > 0 && number <= shown.count ? shown[number - 1] : nil
   }

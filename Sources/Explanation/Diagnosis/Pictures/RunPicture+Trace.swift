@@ -22,14 +22,15 @@ extension RunPicture {
   {
     let limit = facts.recordCount ?? .max
     var count = 0
-    try Self.read(trace, limit: limit) { _, record in if record.isPictured { count += 1 } }
+    try Self.read(trace, limit: limit, each: { if $0.record.isPictured { count += 1 } })
     var artist = Artist(facts, skipping: max(0, count - max(1, mostEvents)))
     let names = Language.codeNames
     var (records, trigger) = (0, Int?.none)
     var cited = CitedRecords(of: facts)
-    try Self.read(trace, limit: limit) { time, record in
+    try Self.read(trace, limit: limit, transform: { facts.relabelled($0, with: names) }) { event in
+      let record = event.record
       let earlier = records + 1 == limit ? artist.lastHandler : nil
-      artist.draw(facts.relabelled(record, with: names), at: time)
+      artist.draw(event)
       records += 1
       cited.see(record, number: records, in: artist.lastHandler)
       guard records == limit, facts.isFoundInTrace else { return }
@@ -55,15 +56,14 @@ extension RunPicture {
   /// Reads so many records and those that tell what the last handler did: a property breaks with what a node shows, which
   /// stands before the handler's effects.
   static func read(
-    _ trace: [UInt8], limit: Int, _ body: (_ timeMicroseconds: Int, _ record: TraceRecord) -> Void
+    _ trace: [UInt8], limit: Int, transform: (TraceRecord) -> TraceRecord = { $0 }, each body: (TraceEvent) -> Void
   ) throws {
     var records = 0
     var hasEnded = false
-    var reader = TraceReader()
-    try reader.read(trace) { time, record in
+    try EventReader.read(trace, transform: transform) { event, _ in
       records += 1
-      hasEnded = hasEnded || records > limit && record.endsHandler
-      if !hasEnded { body(time, record) }
+      hasEnded = hasEnded || records > limit && event.record.endsHandler
+      if !hasEnded { body(event) }
     }
   }
 
@@ -87,12 +87,6 @@ extension TraceRecord {
 private struct Artist {
   private typealias Event = RunPicture.Event
   private typealias Effect = RunPicture.Effect
-
-  private struct LinkNumber: Hashable {
-    let from: Int
-    let to: Int
-    let number: Int
-  }
 
   /// A message that is under way, and how many of its copies have ended.
   private struct Flight {
@@ -123,8 +117,7 @@ private struct Artist {
   private var nodes: [Node]
   /// Whose handler the effects that come are of.
   private var current = 0
-  private var linkCounts: [[Int]]
-  private var flights: [LinkNumber: Flight] = [:]
+  private var flights: [LinkMessage: Flight] = [:]
   private var faults = FaultLedger()
   private var operations = OperationLedger()
   private var now = 0
@@ -140,7 +133,6 @@ private struct Artist {
     self.skip = skip
     // A trace names nodes by a byte that its reader has checked to be at most 64.
     nodes = Array(repeating: Node(), count: 65)
-    linkCounts = Array(repeating: Array(repeating: 0, count: 65), count: 65)
   }
 
   private var isKept: Bool { skip == 0 }
@@ -153,9 +145,9 @@ private struct Artist {
 
   // MARK: Records
 
-  mutating func draw(_ record: TraceRecord, at time: Int) {
-    now = time
-    switch record {
+  mutating func draw(_ event: TraceEvent) {
+    now = event.microseconds
+    switch event.record {
     case .started(let node, let boot):
       (nodes[node].isUp, nodes[node].hasStarted) = (true, true)
       faults.end(.crashed, node: node, at: place)
@@ -166,27 +158,27 @@ private struct Artist {
       // A status that is as it was before is not told again.
       followRole(node, nodes[node].status, nodes[node].status)
     case .delivered(let node, let from, let kind, let number):
-      let message = arrive(node, from, kind, number, isReceived: true)
+      let message = event.message.flatMap { arrive($0.id, isReceived: true) }
       begin(.receive, node, runsHandler: true) {
-        $0.label = TraceRecord.label(ofMessage: kind)
+        $0.label = TraceMessage.kind(in: kind)
         $0.from = from
         $0.linkNumber = number
         $0.message = message
         $0.content = kind
-        $0.briefWords = "n\(node) receives \(TraceRecord.label(ofMessage: kind)) from n\(from)"
+        $0.briefWords = "n\(node) receives \(TraceMessage.kind(in: kind)) from n\(from)"
         $0.words = "n\(node) receives \(kind) from n\(from)"
       }
     case .lost(let node, let from, let kind, let number):
-      let message = arrive(node, from, kind, number, isReceived: false)
+      let message = event.message.flatMap { arrive($0.id, isReceived: false) }
       let why = reasonForLoss(at: node)
       isDropping = false
       begin(.lost, node) {
-        $0.label = TraceRecord.label(ofMessage: kind)
+        $0.label = TraceMessage.kind(in: kind)
         $0.from = from
         $0.linkNumber = number
         $0.message = message
         $0.briefWords =
-          "\(TraceRecord.label(ofMessage: kind)) from n\(from) is lost on its way to n\(node): \(why)"
+          "\(TraceMessage.kind(in: kind)) from n\(from) is lost on its way to n\(node): \(why)"
         $0.words = "\(kind) from n\(from) is lost on its way to n\(node): \(why)"
       }
     case .timerFired(let node, let timer):
@@ -199,7 +191,7 @@ private struct Artist {
         return obey(command, at: node)
       }
       let asked = operations.ask(
-        picture.facts, client, operation, event: isKept ? picture.events.count : nil, at: time)
+        picture.facts, client, operation, event: isKept ? picture.events.count : nil, at: now)
       begin(.request, node, runsHandler: true) {
         ($0.label, $0.request) = (asked.english, asked)
         $0.client = client
@@ -232,7 +224,7 @@ private struct Artist {
       let edit = RunPicture.LogEdit(first: first, terms: marks.map(\.term))
       nodes[node].terms.apply(edit)
       change(nodes[node].handler) { $0.logEdit = edit }
-    case .sent(let to, let kind, let fate): send(kind, to, SendFate(rawValue: fate) ?? .ordinary)
+    case .sent: if case .sent(let message, let fate) = event.kind { send(message, fate) }
     case .timerSet(let timer, let delay):
       add(
         Effect(
@@ -344,29 +336,26 @@ private struct Artist {
 
   // MARK: Messages
 
-  private mutating func send(_ kind: String, _ to: Int, _ fate: SendFate) {
-    let from = current
-    linkCounts[from][to] += 1
+  private mutating func send(_ message: TraceMessage, _ fate: SendFate) {
     let copies = fate == .lost ? 0 : fate == .duplicated ? 2 : 1
     var flight = Flight(
       message: RunPicture.Message(
-        id: picture.messages.count, from: from, to: to, label: TraceRecord.label(ofMessage: kind),
-        number: linkCounts[from][to],
-        sentEvent: nodes[from].handler,
+        id: picture.messages.count, from: message.from, to: message.to, label: message.kind,
+        number: message.id.number, sentEvent: nodes[message.from].handler,
         sentMicroseconds: now,
         fate: fate == .lost ? .lost : fate == .duplicated ? .duplicated : .ordinary, inFlight: copies),
       copies: copies)
-    let words: Text = "send \(kind) to n\(to)"
+    let words: Text = "send \(message.description) to n\(message.to)"
     if flight.message.sentEvent != nil {
       flight.place = picture.messages.count
       picture.messages.append(flight.message)
       let end: Text = fate == .lost ? ", lost" : fate == .duplicated ? ", duplicated" : ""
       add(
         Effect(
-          kind: .send, words: words + end, label: TraceRecord.label(ofMessage: kind), message: flight.place,
-          content: kind))
+          kind: .send, words: words + end, label: message.kind, message: flight.place,
+          content: message.description))
     }
-    if copies > 0 { flights[LinkNumber(from: from, to: to, number: linkCounts[from][to])] = flight }
+    if copies > 0 { flights[message.id] = flight }
   }
 
   private func reasonForLoss(at node: Int) -> Text {
@@ -376,20 +365,17 @@ private struct Artist {
   }
 
   private mutating func apply(_ control: LinkControl) {
-    func key(_ message: LinkMessage) -> LinkNumber {
-      LinkNumber(from: message.from, to: message.to, number: message.number)
-    }
     switch control {
     case .setNetwork(let network): maxOrdinaryDelayMicroseconds = network.maxDelayMicroseconds
     case .drop(let message):
       isDropping = true
-      guard let index = flights[key(message)]?.place, picture.messages[index].fate == .ordinary else {
+      guard let index = flights[message]?.place, picture.messages[index].fate == .ordinary else {
         return
       }
       picture.messages[index].fate = .lost
     case .duplicate(let message):
-      flights[key(message)]?.copies += 1
-      guard let index = flights[key(message)]?.place else { return }
+      flights[message]?.copies += 1
+      guard let index = flights[message]?.place else { return }
       picture.messages[index].fate = .duplicated
       picture.messages[index].inFlight += 1
     case .showMessages, .hold, .deliver: break
@@ -397,10 +383,7 @@ private struct Artist {
   }
 
   /// Notes the end of one copy. Returns the message's place in the picture.
-  private mutating func arrive(_ node: Int, _ from: Int, _ kind: String, _ number: Int, isReceived: Bool)
-    -> Int?
-  {
-    let key = LinkNumber(from: from, to: node, number: number)
+  private mutating func arrive(_ key: LinkMessage, isReceived: Bool) -> Int? {
     guard var flight = flights[key] else { return nil }
     flight.copies -= 1
     flights[key] = flight.copies > 0 ? flight : nil

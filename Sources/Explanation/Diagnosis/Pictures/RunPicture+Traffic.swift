@@ -27,7 +27,7 @@ extension RunPicture {
         if case .source(let file, let line) = record {
           source = "\(file):\(line)"
         } else if case .sent(_, let kind, _) = relabel(record) {
-          latest = Traffic(label: TraceRecord.label(ofMessage: kind), source: source)
+          latest = Traffic(label: TraceMessage.kind(in: kind), source: source)
           all[latest, default: 0] += 1
         } else if case .weighed(_, let bytes) = record {
           let sum = measured[latest] ?? (0, 0)

@@ -40,10 +40,11 @@ final class MonitorTable {
     guard mayLearn else { return nil }
     var (monitor, next) = (self[id], Self.violated)
     do {
+      var reader = EventReader()
       for input in table.observations.values[Int(observation)] {
         switch input {
         case .request(let body, let token): try monitor.note(request: body, token: token)
-        case .record(let record): try monitor.observe(record)
+        case .record(let record): try monitor.observe(reader.event(for: record, at: 0))
         case .endOfEvent: try monitor.endEvent()
         }
       }

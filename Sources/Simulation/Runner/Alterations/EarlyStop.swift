@@ -134,12 +134,12 @@ extension EarlyStop {
       }
       let last = handlers.count - 1
       switch record {
-      case .delivered(let node, _, let kind, _): begin(.message, TraceRecord.label(ofMessage: kind), on: node)
+      case .delivered(let node, _, let kind, _): begin(.message, TraceMessage.kind(in: kind), on: node)
       case .timerFired(let node, let timer): begin(.timer, label(ofTimer: timer), on: node)
       case .requested(let node, _, _): begin(.request, "", on: node)
       case .sent(let receiver, let kind, _):
         guard last >= 0 else { return }
-        let label = TraceRecord.label(ofMessage: kind)
+        let label = TraceMessage.kind(in: kind)
         if !handlers[last].behaviour.sends.contains(label) { handlers[last].behaviour.sends.append(label) }
         if receiver == blamed { handlers[last].behaviour.reachesBlamedNode = true }
         handlers[last].receivers.insert(receiver)

@@ -25,31 +25,23 @@ public struct RunSize: Hashable, Sendable {
   public init(_ result: SuiteRunner.SeedResult, _ alterations: Alterations, nodes: Int) {
     self.nodes = nodes
     virtualMilliseconds = result.virtualMilliseconds
-    var reader = TraceReader()
     var records = 0
     var crashes = 0
     var hasLinkFault = false
     var hasPartition = false
     var pauses = 0
-    var links = TraceLinks()
+    var cuts = CutLinks()
     // A trace ends where a program did; what was read until then counts. What came after the property broke does not.
-    try? reader.read(result.trace) { _, record in
+    try? EventReader.read(result.trace) { event, _ in
       records += 1
       guard result.violation == nil || records <= result.recordsSeen else { return }
-      links.see(record)
-      if case .crashed = record { crashes += 1 }
-      if case .paused = record { pauses += 1 }
-      hasPartition = hasPartition || links.hasCut
-      switch record {
-      case .sent(let to, _, let fate) where fate != SendFate.ordinary.rawValue && !links.isCut(to: to):
-        hasLinkFault = true
-      case .requested: requests += 1
-      case .started, .delivered, .timerFired, .sent, .timerSet, .timerCancelled, .persisted, .replied,
-        .output, .status, .log, .crashed, .paused, .resumed, .lost, .faultChanged, .continued, .weighed,
-        .diskWeighed, .source:
-        break
-      }
-      if record.isEvent { events += 1 }
+      cuts.see(event)
+      if case .crashed = event.record { crashes += 1 }
+      if case .paused = event.record { pauses += 1 }
+      if case .requested = event.record { requests += 1 }
+      hasPartition = hasPartition || !cuts.isEmpty
+      hasLinkFault = hasLinkFault || cuts.isAlteredByChance(event)
+      if event.record.isEvent { events += 1 }
     }
     faults = result.steps.indices.count {
       result.steps[$0] == .fault && !alterations.leftOut.contains($0)
@@ -75,11 +67,6 @@ extension WorldCommand {
 }
 
 extension TraceRecord {
-  /// A message's kind without what it says: "records" of "records (placed o7)".
-  public static func label(ofMessage words: String) -> String {
-    words.firstRange(of: " (").map { String(words[..<$0.lowerBound]) } ?? words
-  }
-
   /// Whether something is worse from here on, or was: a message lost or doubled.
   var isFault: Bool {
     switch self {
@@ -100,70 +87,5 @@ extension TraceRecord {
       .continued, .weighed, .diskWeighed, .source:
       false
     }
-  }
-}
-
-/// Follows a trace to tell who sends, and to whom the way is cut.
-struct TraceLinks {
-  private struct Link: Hashable {
-    let from: Int
-    let to: Int
-  }
-
-  /// The node whose handler runs.
-  private(set) var sender = 0
-  private var cut: Set<Link> = []
-
-  var hasCut: Bool { !cut.isEmpty }
-
-  mutating func see(_ record: TraceRecord) {
-    switch record {
-    case .started(let node, _), .timerFired(let node, _), .requested(let node, _, _), .continued(let node),
-      .delivered(let node, _, _, _):
-      sender = node
-    case .faultChanged(let command):
-      guard case .cut(let from, let to, let isCut)? = try? WorldCommand(wireBytes: command) else { return }
-      if isCut { cut.insert(Link(from: from, to: to)) } else { cut.remove(Link(from: from, to: to)) }
-    case .sent, .timerSet, .timerCancelled, .persisted, .replied, .output, .status, .log, .crashed, .paused,
-      .resumed, .lost, .weighed, .diskWeighed, .source:
-      break
-    }
-  }
-
-  /// Whether what the sender sends there is lost because the link is cut, and not by chance.
-  func isCut(to node: Int) -> Bool { !cut.isEmpty && cut.contains(Link(from: sender, to: node)) }
-}
-
-/// The messages of a run that did not fare as on an ordinary link. What a cut link loses is the cut's doing.
-package enum ExtraordinaryMessages {
-  /// Those of a trace, in order.
-  package static func of(_ trace: [UInt8]) -> [LinkMessage] {
-    var found: Set<LinkMessage> = []
-    var sent: [LinkMessage: Int] = [:]
-    var counts: [LinkMessage: Int] = [:]
-    var links = TraceLinks()
-    var reader = TraceReader()
-    var longest = LinkProfile().delayMicroseconds.upperBound
-    try? reader.read(trace) { time, record in
-      links.see(record)
-      switch record {
-      case .delivered(let node, let from, _, let number):
-        let message = LinkMessage(from: from, to: node, number: number)
-        if time - (sent[message] ?? time) > longest { found.insert(message) }
-      case .sent(let to, _, let fate):
-        let link = LinkMessage(from: links.sender, to: to, number: 0)
-        counts[link, default: 0] += 1
-        let message = LinkMessage(from: links.sender, to: to, number: counts[link] ?? 0)
-        sent[message] = time
-        if fate != SendFate.ordinary.rawValue, !links.isCut(to: to) { found.insert(message) }
-      case .faultChanged(let bytes):
-        guard case .control(.setNetwork(let network))? = try? WorldCommand(wireBytes: bytes) else { return }
-        longest = network.maxDelayMicroseconds
-      case .started, .timerFired, .requested, .timerSet, .timerCancelled, .persisted, .replied, .output,
-        .status, .log, .crashed, .paused, .resumed, .lost, .continued, .weighed, .diskWeighed, .source:
-        break
-      }
-    }
-    return found.sorted()
   }
 }

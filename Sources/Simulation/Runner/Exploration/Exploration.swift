@@ -33,7 +33,7 @@ public struct Exploration: Sendable {
   package func replay(_ trial: Trial) throws {
     guard let script = trial.alterations.script else { return }
     var monitor = try makeMonitor(trial, script.requests)
-    trial.observe = { try monitor.observe($1) }
+    trial.observe(.everything) { try monitor.observe($0) }
     var clocks: [Int: (uptime: Int, time: Int)] = [:]
     for event in script.events {
       // A diagram should not show a timer that fires before its delay has passed.

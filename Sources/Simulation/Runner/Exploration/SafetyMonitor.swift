@@ -7,7 +7,7 @@ public protocol SafetyMonitor: Hashable, Sendable {
   /// Sees a request just before its node does.
   mutating func note(request body: [UInt8], token: Token) throws
   /// Sees starts, crashes, statuses, logs, outputs and replies, and throws a `Violation`.
-  mutating func observe(_ record: TraceRecord) throws
+  mutating func observe(_ event: TraceEvent) throws
   /// Called after each event's records.
   mutating func endEvent() throws
   /// Clears what only a violation's message needs, so that more states are equal. A replay keeps it.

@@ -28,7 +28,7 @@ extension SuiteRunner {
       switch record {
       case .started(let node, _): names[node, default: []].append("start")
       case .delivered(let node, _, let kind, _):
-        names[node, default: []].append("receive(\(TraceRecord.label(ofMessage: kind)))")
+        names[node, default: []].append("receive(\(TraceMessage.kind(in: kind)))")
       case .timerFired(let node, let timer): names[node, default: []].append("\(timerHandler)(\(timer))")
       case .requested(let node, _, _): names[node, default: []].append("handle")
       case .sent, .timerSet, .timerCancelled, .persisted, .replied, .output, .status, .log, .crashed, .paused,

@@ -14,6 +14,13 @@ extension Scenario {
 extension Trial {
   /// Records that the trace shows the scenario's situation.
   public func reachSituation() { handOverState.hasReachedSituation = true }
+
+  /// Records the situation at the first event from now on that satisfies a condition.
+  public func reachSituation(seeing detail: TraceDetail = .outcomes, when condition: @escaping (TraceEvent) -> Bool) {
+    observe(detail) { [unowned self] event in
+      if !hasReachedSituation, condition(event) { reachSituation() }
+    }
+  }
 }
 
 extension ScenarioResult {

@@ -7,68 +7,68 @@ struct StepReader {
     var timers: Set<String> = []
     var hasSlowClock: Bool = false
     var isLate: Bool = false
-    /// By receiver, the messages that it has sent, in order.
-    var sent: [Int: [HandlerStep.Input]] = [:]
   }
 
   private(set) var steps: [HandlerStep] = []
   // `TraceReader` accepts no node above 64.
   private var nodes = Array(repeating: NodeState(), count: 65)
-  private var current: Int?
+  /// By message, the effect that sent it.
+  private var sends: [LinkMessage: HandlerStep.Input] = [:]
   private var eventCount: Int = 0
-  private var milliseconds: Int = 0
 
   /// Reads `recordCount` records, and the rest of the handler that they end in.
   init(trace: [UInt8], recordCount: Int) throws {
-    var reader = TraceReader()
-    var wire = WireReader(trace)
     var count = 0
-    while let tag = try reader.nextTag(&wire) {
-      let record = try reader.record(tag, &wire)
+    var hasEnded = false
+    var lastStep: Int?
+    try EventReader.read(trace) { event, messageBody in
       count += 1
-      let isEvent = record.isEvent || tag == .continued
-      if isEvent, count > recordCount { break }
-      milliseconds = reader.timeMicroseconds / 1_000
-      add(record, messageBody: reader.messageBody)
+      let isContinued = event.record == .continued(node: event.node)
+      let isEvent = event.record.isEvent || isContinued
+      hasEnded = hasEnded || isEvent && count > recordCount
+      guard !hasEnded else { return }
+      let stepCount = steps.count
+      add(event, messageBody: messageBody)
+      if isContinued || steps.count > stepCount { lastStep = nodes[event.node].step }
       if isEvent { eventCount += 1 }
     }
-    if let current { steps[current].isComplete = false }
+    if let lastStep { steps[lastStep].isComplete = false }
   }
 
-  private mutating func add(_ record: TraceRecord, messageBody: ArraySlice<UInt8>?) {
-    switch record {
-    case .started(let node, _):
+  private mutating func add(_ event: TraceEvent, messageBody: ArraySlice<UInt8>?) {
+    let node = event.node
+    switch event.record {
+    case .started:
       nodes[node].timers = []
-      begin(.start, on: node)
-    case .delivered(let node, let sender, _, let number):
-      let sent = nodes[sender].sent[node] ?? []
-      current = nil
-      if sent.indices.contains(number &- 1) { begin(sent[number - 1], on: node) }
-    case .timerFired(let node, let timer):
+      begin(.start, at: event)
+    case .delivered:
+      // A student's process may have written a trace in which a message arrives that was never sent.
+      guard let input = event.message.flatMap({ sends[$0.id] }) else { return nodes[node].step = nil }
+      begin(input, at: event)
+    case .timerFired(_, let timer):
       nodes[node].timers.remove(timer)
-      begin(.timer, on: node)
-    case .requested(let node, _, let request): begin(.request(request), on: node)
-    case .continued(let node): current = nodes[node].step
-    case .crashed(let node, isCutShort: true), .paused(let node):
+      begin(.timer, at: event)
+    case .requested(_, _, let request): begin(.request(request), at: event)
+    case .crashed(_, isCutShort: true), .paused:
       if let step = nodes[node].step { steps[step].isComplete = false }
     case .sent, .timerSet, .timerCancelled, .persisted, .replied, .output, .status, .log:
-      if let current { add(record, to: current, messageBody: messageBody) }
-    case .resumed(let node): nodes[node].isLate = true
-    case .faultChanged(let bytes):
-      guard case .setClock(let node, let drift, _) = try? WorldCommand(wireBytes: bytes),
-        nodes.indices.contains(node)
-      else { return }
+      if let step = nodes[node].step { add(event, to: step, messageBody: messageBody) }
+    case .resumed: nodes[node].isLate = true
+    case .faultChanged:
+      guard case .setClock(let node, let drift, _) = event.faultCommand, nodes.indices.contains(node) else {
+        return
+      }
       nodes[node].hasSlowClock = drift < 0
       nodes[node].isLate = true
-    case .crashed, .lost, .weighed, .diskWeighed, .source: break
+    case .continued, .crashed, .lost, .weighed, .diskWeighed, .source: break
     }
   }
 
-  private mutating func add(_ record: TraceRecord, to step: Int, messageBody: ArraySlice<UInt8>?) {
-    let node = steps[step].node
-    switch record {
+  private mutating func add(_ event: TraceEvent, to step: Int, messageBody: ArraySlice<UInt8>?) {
+    let node = event.node
+    switch event.record {
     case .sent(let receiver, _, _):
-      nodes[node].sent[receiver, default: []].append(.message(step: step, effect: steps[step].effects.count))
+      if let message = event.message { sends[message.id] = .message(step: step, effect: steps[step].effects.count) }
       steps[step].effects.append(.send(to: receiver, body: messageBody))
     case .timerSet(let timer, _):
       nodes[node].timers.insert(timer)
@@ -89,14 +89,14 @@ struct StepReader {
     steps[step].hasTimer = !nodes[node].timers.isEmpty
   }
 
-  private mutating func begin(_ input: HandlerStep.Input, on node: Int) {
+  private mutating func begin(_ input: HandlerStep.Input, at event: TraceEvent) {
+    let node = event.node
     let status = nodes[node].step.map { steps[$0].status } ?? .zero
-    current = steps.count
-    nodes[node].step = current
+    nodes[node].step = steps.count
     var step = HandlerStep(
       index: steps.count, event: eventCount, node: node, input: input, status: status,
       hasTimer: !nodes[node].timers.isEmpty)
-    step.milliseconds = milliseconds
+    step.milliseconds = event.milliseconds
     step.isOnTime = !nodes[node].isLate
     nodes[node].isLate = nodes[node].hasSlowClock
     steps.append(step)

@@ -29,6 +29,7 @@ extension Trial {
     handOverState.isPerforming = true
     defer {
       handOverState.driver = nil
+      observers.all = []
       handOverState.isPerforming = false
     }
     do {

@@ -89,6 +89,10 @@ extension Trial {
         handed, until: isSplit ? min(time, nowMicroseconds + Self.limitCheckMicroseconds) : time,
         stopsOnReply: stopsOnReply, stepMicroseconds: step
       ) { try consume($0) }
+      // The program's process reports the time, so a wrong one is its error and not an assertion.
+      guard result.nowMicroseconds >= nowMicroseconds else {
+        throw WireError.malformed(what: "a time that decreases", offset: 0)
+      }
       nowMicroseconds = result.nowMicroseconds
       calls = result.calls
       switch result.reason {

@@ -10,7 +10,8 @@ extension Trial {
     recording?.append(contentsOf: batch)
     // Held for the whole batch, not taken up anew for every record.
     let observe = observe
-    let seesOnlyNews = observe == nil || observesOnlyNews
+    let observers = observers.all
+    let seesOnlyNews = (observe == nil || observesOnlyNews) && !self.observers.needEverything
     var wire = WireReader(batch)
     while let tag = try reader.nextTag(&wire) {
       if seesOnlyNews, tag == .timerSet, counts.storm.place != nil {
@@ -58,13 +59,19 @@ extension Trial {
       case .persisted: counts.persistCount += 1
       case .output: showsNextCall = true
       case .delivered, .timerFired, .requested: showsNextCall = false
-      case .replied(_, _, let operation, true, let body): replies[operation] = (time, body)
+      case .replied(_, _, let operation, true, let body):
+        if replies.updateValue((time, body), forKey: operation) == nil { answeredRequests.append(operation) }
       case .timerSet: counts.storm.see(record)
       case .started, .timerCancelled, .replied, .status, .log, .crashed, .paused, .resumed, .lost,
         .faultChanged, .continued, .weighed, .diskWeighed, .source:
         break
       }
-      do { try observe?(time, record) } catch {
+      do {
+        try observe?(time, record)
+        if observers.isEmpty { continue }
+        let event = self.observers.reader.event(for: record, at: time)
+        for observer in observers { try observer.see(event) }
+      } catch {
         (shrinking.isUnconditional, shrinking.isFoundInTrace) = (true, true)
         throw error
       }
@@ -78,7 +85,7 @@ extension Trial {
 
   private func countSent(_ words: String) {
     // Where a run is drawn, its messages are told with what they say.
-    let kind = recording == nil ? words : TraceRecord.label(ofMessage: words)
+    let kind = recording == nil ? words : TraceMessage.kind(in: words)
     counts.addMessage(ofKind: kind)
   }
 }

@@ -37,6 +37,11 @@ public final class Trial {
   /// Whether `observe` is spared three quarters of all records: the messages, timers and values to persist that nodes ask for,
   /// and the messages, timers and requests that they handle, but for the first of these after an output or a start.
   public var observesOnlyNews = false
+  var observers = TraceObservers()
+  /// The numbers of the requests that have a reply, in the order of the replies.
+  package internal(set) var answeredRequests: [Int] = []
+  /// The watches that are to crash a node, and that the end of the faults cancels.
+  package var plannedCrashes: [Int] = []
   /// What the scenario measured against its bounds.
   public internal(set) var measurements: [BoundedQuantity] = []
   /// What the run adds to the sum over all seeds.

@@ -16,31 +16,14 @@ extension Trial {
   /// The messages that the nodes send while `body` lets time pass.
   package func messages(sentDuring body: () throws -> Void) rethrows -> [WeighedMessage] {
     var messages: [WeighedMessage] = []
-    var sender = 0
-    let other = observe
-    let observedOnlyNews = observesOnlyNews
-    // A message's sender is the node of the handler before it.
-    observesOnlyNews = false
-    observe = { time, record in
-      switch record {
-      case .started(let node, _), .delivered(let node, _, _, _), .timerFired(let node, _),
-        .requested(let node, _, _), .continued(let node):
-        sender = node
-      case .weighed(let receiver, let bytes):
-        messages.append(WeighedMessage(sender: sender, receiver: receiver, microseconds: time, bytes: bytes))
-      case .sent, .timerSet, .timerCancelled, .persisted, .replied, .output, .status, .log, .crashed, .paused,
-        .resumed, .lost, .faultChanged, .diskWeighed, .source:
-        break
-      }
-      try other?(time, record)
+    func see(_ event: TraceEvent) {
+      guard case .weighed(let message, let bytes) = event.kind else { return }
+      messages.append(
+        WeighedMessage(sender: message.from, receiver: message.to, microseconds: event.microseconds, bytes: bytes))
     }
     weighMessages()
-    defer {
-      command(.weighMessages(false))
-      observe = other
-      observesOnlyNews = observedOnlyNews
-    }
-    try body()
+    defer { command(.weighMessages(false)) }
+    try observe(.everything, see, during: body)
     return messages
   }
 

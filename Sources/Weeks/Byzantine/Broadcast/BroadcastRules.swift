@@ -1,5 +1,6 @@
 import Checkers
 import LabKit
+import Runner
 
 /// Integrity and agreement: the safety rules of a broadcast.
 struct BroadcastRules: Hashable, Sendable {
@@ -13,12 +14,12 @@ struct BroadcastRules: Hashable, Sendable {
   var requested: [BroadcastValue] = []
   var delivered: [Delivery] = []
 
-  /// Checks a delivery, and ignores other records.
-  mutating func observe(_ record: TraceRecord) throws {
-    guard case .output(let node, let body) = record, ByzantineDescriptions().isShown(output: body),
+  /// Checks a delivery, and ignores other events.
+  mutating func observe(_ event: TraceEvent) throws {
+    guard case .output(let body) = event.kind, ByzantineDescriptions().isShown(output: body),
       case .output(let what) = try Observation<BroadcastValue, BroadcastMessage>(wireBytes: body)
     else { return }
-    try check(what, at: node)
+    try check(what, at: event.node)
   }
 
   private mutating func check(_ what: BroadcastValue, at node: Int) throws {

@@ -14,9 +14,8 @@ final class BroadcastRun {
   init(_ trial: Trial, liars: Int) throws {
     nodes = try FaultyNodes(trial, faulty: trial.randomMembers(liars))
     rules = BroadcastRules(faulty: nodes.faulty)
-    trial.observesOnlyNews = true
-    trial.observe = { [unowned self] _, record in
-      try rules.observe(record)
+    trial.observe(.outcomes) { [unowned self] event in
+      try rules.observe(event)
       if let origin = rules.delivered.last?.what.id.origin, nodes.faulty.contains(origin) {
         self.trial.reachSituation()
       }

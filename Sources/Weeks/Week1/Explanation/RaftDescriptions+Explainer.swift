@@ -7,6 +7,10 @@ extension RaftDescriptions: WeekExplainer {
 
   var needsTimer: Bool { true }
 
+  var rebuildsStateFromPeers: Bool { true }
+
+  var showsStatuses: Bool { true }
+
   func leader(in states: NodeStates) -> Int? {
     func term(_ node: Int) -> Int { Int(states[node]?.status["term"] ?? "") ?? 0 }
     return (1...states.nodeCount).filter {

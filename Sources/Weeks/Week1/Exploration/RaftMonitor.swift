@@ -29,27 +29,25 @@ struct RaftMonitor: SafetyMonitor {
 
   mutating func note(request body: [UInt8], token: Token) { proposals += 1 }
 
-  mutating func observe(_ record: TraceRecord) throws {
-    switch record {
-    case .started(let node, _):
+  mutating func observe(_ event: TraceEvent) throws {
+    let node = event.node
+    switch event.kind {
+    case .started:
       safety.booted(NodeID(node))
       startingNode = node
-    case .crashed(let node, let isCutShort):
+    case .crashed(let isCutShort):
       statusBeforeCrash[node] = self[node]
       safety.crashed(NodeID(node), cuttingShort: isCutShort)
-    case .log(let node, let first, let marks):
+    case .log(let first, let marks):
       try safety.logChanged(
         NodeID(node), from: first, marks: marks.map { EntryMark(term: $0.term, digest: $0.digest) })
-    case .status(let node, let fields):
+    case .status(let fields):
       (startingNode, statusBeforeCrash[node]) = (nil, nil)
       try safety.statusChanged(NodeID(node), to: RaftState(fields, of: node))
-    case .output(let node, let body):
+    case .output(let body):
       try repeatUnchangedStatus()
       try observe(RaftOutput(wireBytes: body), of: node)
-    case .delivered, .timerFired, .requested, .sent, .timerSet, .timerCancelled, .persisted, .replied,
-      .paused,
-      .resumed, .lost, .faultChanged, .continued, .weighed, .diskWeighed, .source:
-      break
+    default: break
     }
   }
 

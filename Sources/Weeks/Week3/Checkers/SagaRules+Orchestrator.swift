@@ -1,5 +1,6 @@
 import Checkers
 import LabKit
+import Runner
 
 /// The rules applied to the trace and the replies of stage 3D.
 extension SagaRules {
@@ -7,9 +8,9 @@ extension SagaRules {
     self.init(steps: SagaStep.allCases.map(\.description), pivot: SagaStep.shipping.rawValue, isCalm: isCalm)
   }
 
-  /// Checks a participant's effect, and ignores other records.
-  mutating func observe(_ record: TraceRecord) throws(Violation) {
-    guard case .output(_, let body) = record, let effect = try? SagaEffect(wireBytes: body) else { return }
+  /// Checks a participant's effect, and ignores other events.
+  mutating func observe(_ event: TraceEvent) throws(Violation) {
+    guard case .output(let body) = event.kind, let effect = try? SagaEffect(wireBytes: body) else { return }
     do {
       try note(
         Effect(effect.kind), step: effect.action.step.rawValue, saga: effect.action.saga,

@@ -40,7 +40,7 @@ extension ConsumerClients {
   ) -> Int {
     trial.watch(Watch(.sent, on: sender, peer: receiver, maximumHits: 2_000)) { hit, effect in
       guard let effect, case .send(_, let kind) = hit.effects[effect] else { return }
-      reaction(TraceRecord.label(ofMessage: kind), hit)
+      reaction(TraceMessage.kind(in: kind), hit)
     }
   }
 

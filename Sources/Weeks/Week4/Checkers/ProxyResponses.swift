@@ -16,7 +16,7 @@ struct ProxyResponses {
       if node == back, sender == front { arrivals = recentArrivals(at: time) + [time] }
     case .timerFired(let node, _), .requested(let node, _, _), .continued(let node): self.node = node
     case .sent(front, let kind, _) where node == back:
-      switch TraceRecord.label(ofMessage: kind) {
+      switch TraceMessage.kind(in: kind) {
       case "busy":
         arrivals = recentArrivals(at: time)
         guard arrivals.popLast() == nil else { return }
