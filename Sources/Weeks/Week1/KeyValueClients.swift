@@ -583,11 +583,11 @@ final class KeyValueClients {
       let violation = Violation(
         .retryGetsSameReply, seen: "Two attempts at \(describe(index)) got different results.",
         subjects: subjects(of: index), witnesses: [operations[index].witness])
-      try trial.demand(.violated(violation))
+      try trial.require(.violated(violation))
     }
     guard case .violated(let violation) = verdict else { return }
     operations = complete.operations
-    try trial.demand(.violated(complete.restoringClients(in: violation)), citing: .linearizableService)
+    try trial.require(Verdict.violated(complete.restoringClients(in: violation)).citing(.linearizableService))
   }
 
   private static func check(_ operations: [UnusedReplies.Entry]) throws -> Verdict {

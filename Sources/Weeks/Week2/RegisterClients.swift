@@ -6,13 +6,13 @@ import Workloads
 
 /// Clients that use each key of a store as one register, in its linearizable mode. They leave a history that is judged by
 /// `Linearizability`.
-final class RegisterClients: Workload {
+final class RegisterClients: OldWorkload {
   enum Kind { case get, put }
 
   /// A request, with the index of its operation in the history.
-  typealias Open = SentRequest<Int>
+  typealias Open = OldSentRequest<Int>
 
-  let pool: ClientPool<Int>
+  let pool: OldClientPool<Int>
   private let keys: Int
   /// How many puts each client has made.
   private var writeCounts: [Int]
@@ -34,7 +34,7 @@ final class RegisterClients: Workload {
     values = StoreValues(swarm)
     deletionsPartsPerMillion = swarm.shape("deletions", 0, or: 200_000, 500_000)
     contexts = swarm.shapeHas("contexts") ? Array(repeating: [:], count: clients) : nil
-    pool = ClientPool(trial, clients: clients, timeoutMilliseconds: StoreBounds.answerMilliseconds)
+    pool = OldClientPool(trial, clients: clients, timeoutMilliseconds: StoreBounds.answerMilliseconds)
     writeCounts = Array(repeating: 0, count: clients)
   }
 
@@ -270,6 +270,6 @@ final class RegisterClients: Workload {
     do { history = try KeyValueHistory(trial.clientOperations) } catch {
       throw LabError("the client history is invalid: \(error)")
     }
-    try trial.demand(Linearizability(KeyValueModel()).check(history), citing: .linearizableKeys)
+    try trial.require(Linearizability(KeyValueModel()).check(history).citing(.linearizableKeys))
   }
 }

@@ -393,7 +393,7 @@ extension StoreClients {
       guard case .violated(var violation) = checker(.siblings).check(histories[key]) else { continue }
       // The history is valid if the last writer wins, so what is missing is a sibling.
       (violation.requirement, violation.expected) = (.siblingsSurviveChanges, nil)
-      try trial.demand(.violated(violation))
+      try trial.require(.violated(violation))
     }
   }
 

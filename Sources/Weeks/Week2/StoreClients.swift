@@ -25,8 +25,8 @@ enum StoreAnswer: Equatable {
 
 /// Clients of a store without a leader. They read, and pass on with what they write what they have read; they leave a history
 /// of each key.
-final class StoreClients: Workload {
-  typealias Open = SentRequest<Details>
+final class StoreClients: OldWorkload {
+  typealias Open = OldSentRequest<Details>
 
   struct Details {
     enum Kind {
@@ -49,7 +49,7 @@ final class StoreClients: Workload {
     var answer = StoreAnswer.none
   }
 
-  let pool: ClientPool<Details>
+  let pool: OldClientPool<Details>
   var behaviour: StoreBehaviour
   private(set) var histories: [VersionHistory]
   private var clients: [Client]
@@ -79,7 +79,7 @@ final class StoreClients: Workload {
     viewService = ViewService(trial)
     values = StoreValues(Swarm(trial))
     let count = behaviour.clients + behaviour.oneTimeClients
-    pool = ClientPool(trial, clients: count, timeoutMilliseconds: StoreBounds.answerMilliseconds)
+    pool = OldClientPool(trial, clients: count, timeoutMilliseconds: StoreBounds.answerMilliseconds)
     for index in 0..<behaviour.oneTimeClients { pool.restsUntil[behaviour.clients + index] = 100 * index }
     self.behaviour = behaviour
     histories = Swarm(trial).storeKeys(count: behaviour.keys).map(VersionHistory.init)
@@ -470,7 +470,7 @@ final class StoreClients: Workload {
   func judge() throws {
     let checker = checker(behaviour.concurrency)
     for history in histories {
-      try trial.demand(checker.check(history))
+      try trial.require(checker.check(history))
     }
   }
 

@@ -39,7 +39,7 @@ final class AccountClients {
   }
 
   /// With what the node had told before, of this account or of all, and the account's version then.
-  private typealias Asked = SentRequest<(known: Int, version: Int)>
+  private typealias Asked = OldSentRequest<(known: Int, version: Int)>
 
   /// What a node has told in its present life.
   private struct Told {
@@ -50,7 +50,7 @@ final class AccountClients {
 
   /// What an operator has asked for.
   private struct Rebuild {
-    let request: SentRequest<Text>
+    let request: OldSentRequest<Text>
     /// How many events there were then.
     let position: Int
     /// How many the node has read since, from the first.

@@ -54,8 +54,8 @@ final class DispatchClients {
   /// The parcel of each customer that is refused for good.
   private var refused: [String: String] = [:]
   /// Who asked what is held back of a customer.
-  private var looks: [SentRequest<String>] = []
-  private var redrives: [(customer: String, request: SentRequest<Text>)] = []
+  private var looks: [OldSentRequest<String>] = []
+  private var redrives: [(customer: String, request: OldSentRequest<Text>)] = []
   private var nextAtMilliseconds = 0
   /// How far each partition was polled.
   private var read: [Partition: Int] = [:]

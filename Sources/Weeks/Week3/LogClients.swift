@@ -5,7 +5,7 @@ import Runner
 import Workloads
 
 /// Producers and consumers of a log. They leave a history of each topic and each group, and judge it by the Checkers.
-final class LogClients: Workload {
+final class LogClients: OldWorkload {
   enum Kind {
     case append(Int)
     case poll(Partition, from: Int, limit: Int)
@@ -29,7 +29,7 @@ final class LogClients: Workload {
   }
 
   typealias Details = (kind: Kind, body: LogRequest, topic: String, actor: Int?)
-  typealias Open = SentRequest<Details>
+  typealias Open = OldSentRequest<Details>
 
   /// A producer, or a member of a group.
   private struct Actor {
@@ -43,7 +43,7 @@ final class LogClients: Workload {
     var positions: [Int: Int] = [:]
   }
 
-  let pool: ClientPool<Details>
+  let pool: OldClientPool<Details>
   let behaviour: LogBehaviour
   private(set) var topics: [String: TopicHistory] = [:]
   private(set) var groups: [ConsumerGroup: GroupHistory] = [:]
@@ -69,7 +69,7 @@ final class LogClients: Workload {
       actors += (0..<behaviour.producers).map { _ in Actor(topic: topic, member: nil) }
       actors += (0..<behaviour.members).map { Actor(topic: topic, member: "m\($0 + firstMember)") }
     }
-    pool = ClientPool(trial, clients: actors.count, timeoutMilliseconds: LogBounds.answerMilliseconds)
+    pool = OldClientPool(trial, clients: actors.count, timeoutMilliseconds: LogBounds.answerMilliseconds)
     // Histories hold answers in the order in which they were given.
     pool.ordersByReplyTime = true
     trial.register(self)
@@ -451,14 +451,14 @@ final class LogClients: Workload {
       // A cut that should not have been is the cause of what is missed after it: it is told first.
       let pasts = Dictionary(
         uniqueKeysWithValues: consumers.map { ($0.key.name, $0.value.withoutFencedCommits) })
-      try trial.demand(RetentionRules().check(history, named: name, groups: pasts))
-      try trial.demand(
+      try trial.require(RetentionRules().check(history, named: name, groups: pasts))
+      try trial.require(
         PartitionedLog(mostRepeatsPercent: mostRepeatsPercent)
           .check(history, named: name, groups: Array(pasts.values)))
       // A reused offset also looks like a deleted record, so this comes after the checks of offsets.
-      try trial.demand(RetentionRules().checkDeletions(history, named: name))
+      try trial.require(RetentionRules().checkDeletions(history, named: name))
       for (group, past) in consumers.sorted(by: { $0.key.name < $1.key.name }) {
-        try trial.demand(ConsumerGroups(partitions: LogBounds.partitions).check(past, named: group.name))
+        try trial.require(ConsumerGroups(partitions: LogBounds.partitions).check(past, named: group.name))
       }
     }
   }

@@ -16,7 +16,7 @@ final class LogFeed {
   /// In the order in which they are to come into the log.
   private var waiting: [Entry] = []
   /// The first of them is on its way.
-  private var open: SentRequest<Void>?
+  private var open: OldSentRequest<Void>?
   /// What the log has.
   private(set) var told: [Entry] = []
 

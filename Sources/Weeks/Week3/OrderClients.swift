@@ -6,21 +6,21 @@ import Workloads
 
 /// Users of the order service, who ask again until they are answered. What they were told is judged beside what is on the
 /// service's disk and in the log.
-final class OrderClients: Workload {
+final class OrderClients: OldWorkload {
   enum Kind {
     case place(Int)
     case cancel(String)
   }
 
   typealias Details = (kind: Kind, body: OrderRequest, sender: Int?)
-  typealias Open = SentRequest<Details>
+  typealias Open = OldSentRequest<Details>
 
   static let (log, catalogue, service) = (NodeID.log.number, NodeID.catalogue.number, 3)
 
   /// After so many, users slow down. A relay that publishes one event at a time needs a third of its time for their backlog.
   private static let maxQuickRequests: Int = 600
 
-  let pool: ClientPool<Details>
+  let pool: OldClientPool<Details>
   let run: ServiceRun
   /// By client, the request that a crash of the service left unanswered.
   private var unanswered: [Int: OrderRequest] = [:]
@@ -53,7 +53,7 @@ final class OrderClients: Workload {
   }
 
   init(_ trial: Trial, clients: Int = 3) {
-    pool = ClientPool(trial, clients: clients, timeoutMilliseconds: OrderBounds.answerMilliseconds)
+    pool = OldClientPool(trial, clients: clients, timeoutMilliseconds: OrderBounds.answerMilliseconds)
     run = ServiceRun(
       trial, service: Self.service, client: clients + 1, answerMilliseconds: OrderBounds.answerMilliseconds,
       answered: .serviceAnswersInTime)

@@ -44,7 +44,7 @@ final class SagaClients {
   private var rules: SagaRules
   let isCalm: Bool
   private var orders: [Order] = []
-  private let questions: ClientPool<SagaRequest>
+  private let questions: OldClientPool<SagaRequest>
   /// What is to be asked again: the service fell before it answered.
   private var unanswered: [SagaRequest] = []
   private var nextAtMilliseconds = 0
@@ -54,7 +54,7 @@ final class SagaClients {
     self.trial = trial
     self.isCalm = isCalm
     rules = SagaRules(isCalm: isCalm)
-    questions = ClientPool(trial, clients: 0, timeoutMilliseconds: SagaBounds.answerMilliseconds)
+    questions = OldClientPool(trial, clients: 0, timeoutMilliseconds: SagaBounds.answerMilliseconds)
     run = ServiceRun(
       trial, service: Self.service, client: 2, answerMilliseconds: SagaBounds.answerMilliseconds,
       answered: .serviceAnswersInTime)

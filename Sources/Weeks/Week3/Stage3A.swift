@@ -85,7 +85,7 @@ extension Stage {
       try trial.advance(milliseconds: 1)
     }
     try clients.closeInCalm()
-    try trial.demand(spread.check(topics: clients.behaviour.topics))
+    try trial.require(spread.check(topics: clients.behaviour.topics))
   }
   .reaching("a broker serves some partitions while others are unavailable")
 

@@ -515,7 +515,7 @@ final class BankClients {
       throw LabError("the clients' transaction history is invalid: \(error)")
     }
     let verdict = ListAppendIsolation(level).check(history)
-    guard case .violated(let found) = verdict else { return try trial.demand(verdict) }
+    guard case .violated(let found) = verdict else { return try trial.require(verdict) }
     // The checker numbers transactions; pictures show whose request it was.
     let names = Dictionary(uniqueKeysWithValues: wishes.enumerated().map { ("T\($0)", $1.name) })
     let own: Requirement = level == .serializable ? .bankSerializability : .bankSnapshotIsolation
@@ -582,10 +582,10 @@ final class BankClients {
   }
 
   private func demand(_ verdict: Verdict, _ number: Int) throws {
-    guard case .violated(var violation) = verdict else { return try trial.demand(verdict) }
+    guard case .violated(var violation) = verdict else { return try trial.require(verdict) }
     let (homes, coordinator) = (nodes(storing: violation.subjects), NodeID(clients[number].node))
     violation.nodes = homes.contains(coordinator) ? homes : homes + [coordinator]
-    try trial.demand(.violated(violation))
+    try trial.require(.violated(violation))
   }
 
   // MARK: Ends

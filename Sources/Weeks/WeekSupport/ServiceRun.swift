@@ -73,9 +73,9 @@ package final class ServiceRun {
 
   /// Demands a verdict on the service, or on others as well.
   package func demand(_ verdict: Verdict, nodes: [Int]? = nil) throws {
-    guard case .violated(var violation) = verdict else { return try trial.demand(verdict) }
+    guard case .violated(var violation) = verdict else { return try trial.require(verdict) }
     if nodes != nil || violation.nodes.isEmpty { violation.nodes = (nodes ?? [service]).map { NodeID($0) } }
-    try trial.demand(.violated(violation))
+    try trial.require(.violated(violation))
   }
 
   // MARK: Faults

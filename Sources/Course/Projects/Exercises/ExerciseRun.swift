@@ -3,20 +3,21 @@ import Checkers
 import Runner
 import Workloads
 
-/// One seed of an exercise's scenario: its scripts, rounds of faults and requests, the recovery, and its goals and budgets.
-struct ExerciseRun {
+/// One seed of an exercise's scenario, whose scripts, requests, goals and budgets come from the checks' process.
+final class ExerciseRun: Workload {
   static let replies = Requirement(
     "checks-get-replies", stage: nil, kind: .progress, title: "Nodes answer the checks",
     heading: "No progress: a request gets no reply",
     sentence: "A node that is up must answer the requests with which a check examines it.")
 
-  private typealias HandOver = (nodes: [Int], rounds: Int)
-
-  private let trial: Trial
+  let trial: Trial
   private let scenario: ExerciseManifest.Scenario
   private let manifest: ExerciseManifest
   private let checks: RunChecks
   private let clients: ProjectClients
+  private let faults: ProjectFaults
+  /// How many rounds of faults a script has asked for when it handed over.
+  private var roundsAfterHandOver: Int = 0
 
   init(
     _ trial: Trial, _ scenario: ExerciseManifest.Scenario, of manifest: ExerciseManifest,
@@ -29,35 +30,46 @@ struct ExerciseRun {
     clients = ProjectClients(
       trial, scenario.plan, model: scenario.historyModel.flatMap(HistoryModel.init), code: checks)
     clients.mergesRetries = scenario.mergesRetries
+    faults = ProjectFaults(trial, scenario.plan, outageSeconds: scenario.outageSeconds ?? 0)
   }
 
-  func perform() throws {
+  var invariants: [Invariant] { [checks.invariant] }
+
+  func start() throws {
     let seed = Int(truncatingIfNeeded: Mixing.combine(trial.seed, stableHash("checks")))
     try checks.ask(
       .begin(
         scenario: scenario.id, nodes: trial.nodeCount, seed: seed, hasOutage: trial.isExtended,
         languageID: trial.languageID))
-    checks.beginObserving()
+    checks.connect()
     if let network = scenario.network { trial.commandAlways(.control(.setNetwork(network))) }
-    let handOver = try trial.always {
+    try trial.always {
       // The student's nodes start first, because their code describes the provided nodes' messages.
       trial.boot(trial.ownNodes)
       try trial.start()
-      return try runChecks(.script)
     }
-    let faults = ProjectFaults(trial, scenario.plan, outageSeconds: scenario.outageSeconds ?? 0)
-    if let handOver {
-      try trial.beginHandOver(involving: handOver.nodes)
-      try faults.run(rounds: handOver.rounds, work: clients.work)
-    } else if scenario.skipsRounds != true {
-      try faults.run(rounds: scenario.plan.rounds, work: clients.work)
-    }
+  }
+
+  /// Runs the scenario's scripts. Their checks may rest on any of their steps, so shrinking removes none.
+  func runScripts() throws {
+    if let handOver = try trial.always({ try runChecks(.script) }) { throw handOver }
+  }
+
+  func injectFaults(rounds: Int) throws { try faults.run(rounds: rounds, work: clients.work) }
+
+  func continueScript() throws { try injectFaults(rounds: roundsAfterHandOver) }
+
+  func endFaults() throws {
     try clients.checkHistory()
-    try trial.always {
-      try faults.end()
-      try trial.pass(milliseconds: trial.working(scenario.plan.recoveryMilliseconds))
-      _ = try runChecks(.goal, .budget)
-    }
+    try faults.end()
+  }
+
+  func requireGoals() throws {
+    try trial.pass(milliseconds: trial.working(scenario.plan.recoveryMilliseconds))
+    _ = try runChecks(.goal, .budget)
+  }
+
+  func audit() throws {
     try clients.checkHistory()
     try clients.requireActivity()
   }
@@ -67,7 +79,9 @@ struct ExerciseRun {
     for index in scenario.checks where kinds.contains(manifest.checks[index].kind) {
       let check = manifest.checks[index]
       do {
-        if case .handOver(let nodes, let rounds) = try runCheck(index) { return (nodes, rounds) }
+        guard case .handOver(let nodes, let rounds) = try runCheck(index) else { continue }
+        roundsAfterHandOver = rounds
+        return HandOver(nodes: nodes)
       } catch var violation as Violation {
         // A script exists to break other checks, but a goal is credited only with its own questions.
         if check.kind == .script || violation.requirement.id == Self.replies.id {

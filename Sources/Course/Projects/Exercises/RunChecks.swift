@@ -2,6 +2,7 @@ import Checkers
 import Curriculum
 @_spi(Checker) import LabKit
 import Runner
+import Workloads
 
 /// Shows one run to an exercise's checks, and turns their findings into violations.
 final class RunChecks: ClientCode {
@@ -63,10 +64,12 @@ final class RunChecks: ClientCode {
     }
   }
 
-  /// Has the trial report to the checks. It reads every record only if they see messages.
-  func beginObserving() {
+  /// Reports the run's events to the checks. It reads every record only if they see messages.
+  var invariant: Invariant { Invariant(observed?.messageTags == nil ? .outcomes : .everything, observe) }
+
+  /// Has the checks run the provided nodes, and the trace show the messages that they declare.
+  func connect() {
     trial.provideNodes(handle)
-    trial.observe(observed?.messageTags == nil ? .outcomes : .everything, observe)
     if let tags = observed?.messageTags { trial.commandAlways(.control(.showMessages(tags: tags))) }
   }
 

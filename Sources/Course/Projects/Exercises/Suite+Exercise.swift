@@ -3,6 +3,7 @@ import Curriculum
 @_spi(Checker) import LabKit
 import Platform
 import Runner
+import Workloads
 
 extension Suite {
   /// The suite of an exercise. Throws if its checks cannot be loaded.
@@ -40,12 +41,15 @@ extension Scenario {
   private static let outagePeriod: Int = 16
 
   init(_ declared: ExerciseManifest.Scenario, of manifest: ExerciseManifest, pool: CheckPool) {
+    let phases = ScenarioPhases<ExerciseRun>(faultRounds: declared.skipsRounds == true ? 0 : declared.plan.rounds) { _, run in
+      try run.runScripts()
+    }
     self.init(
       declared.id, Text(template: declared.title), points: declared.points, seeds: declared.plan.seeds,
       program: declared.exerciseProgram.id,
       clusterSizes: declared.plan.nodes.map { $0 - declared.provided.count }
     ) { trial in
-      try pool.withProcess { try ExerciseRun(trial, declared, of: manifest, in: $0).perform() }
+      try pool.withProcess { try phases.run(ExerciseRun(trial, declared, of: manifest, in: $0)) }
     }
     isPrivate = declared.isPrivate
     if declared.outageSeconds ?? 0 > 0 { self = extended(oneIn: Self.outagePeriod) }

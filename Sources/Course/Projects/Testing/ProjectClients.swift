@@ -4,15 +4,15 @@ import Runner
 import Workloads
 
 /// Gives a project's or an exercise's workload its turns, and keeps the times of the requests.
-final class ProjectClients {
+final class ProjectClients: Checker {
   private struct Request {
-    let client: Int
-    let node: Int
     let body: [UInt8]
-    let callMicroseconds: Int
     /// When its client stopped waiting and sent another request.
     var abandonedMicroseconds: Int?
   }
+
+  /// An operation with one attempt: only the workload's own code knows which requests are retries.
+  private typealias Sent = ClientOperation<Request>
 
   /// The name under which a run's tally counts the histories in which two clients sent equal requests.
   static let equalRequestsCount: String = "equal-requests"
@@ -28,7 +28,8 @@ final class ProjectClients {
   private let plan: ProjectManifest.Scenario
   private let model: HistoryModel?
   /// The request with the number n is at n - 1.
-  private var requests: [Request] = []
+  private var requests: [Sent] = []
+  private let pool: ClientPool<Request>
   private var turns: Int = 0
   private var checkedReplies: Int = 0
   private var hasCheckedRead: Bool = false
@@ -40,6 +41,7 @@ final class ProjectClients {
     self.trial = trial
     self.plan = plan
     self.model = model
+    pool = ClientPool(trial, clients: 0)
     random = RandomStream(seed: Mixing.combine(trial.seed, stableHash("clients")))
   }
 
@@ -73,7 +75,7 @@ final class ProjectClients {
   /// Throws `NotExercised` if the run has shown nothing.
   func requireActivity() throws {
     guard plan.clients > 0 else { return }
-    guard !trial.replies.isEmpty else { throw NotExercised("No request got a reply, so nothing was tested.") }
+    guard !trial.answeredRequests.isEmpty else { throw NotExercised("No request got a reply, so nothing was tested.") }
     guard model == nil || hasCheckedRead else {
       throw NotExercised(
         "The history has no read that is `ok`, so its check tested nothing. Does your function return an entry for reads?"
@@ -82,10 +84,10 @@ final class ProjectClients {
   }
 
   func checkHistory() throws {
-    guard let model, trial.replies.count > checkedReplies else { return }
-    checkedReplies = trial.replies.count
-    let attempts = zip(1..., zip(requests, try code.history())).compactMap { number, pair in
-      pair.1.map { operation(number, pair.0, $0) }
+    guard let model, trial.answeredRequests.count > checkedReplies else { return }
+    checkedReplies = trial.answeredRequests.count
+    let attempts = zip(requests, try code.history()).compactMap { sent, entry in
+      entry.map { historyEntry(of: sent, $0) }
     }
     hasCheckedRead = attempts.filter { $0.output != nil }.flatMap(\.input).contains {
       ![.write, .append, .delete].contains($0.kind)
@@ -95,32 +97,42 @@ final class ProjectClients {
     if case .violated(let violation) = verdict {
       verdict = .violated(history.restoringClients(in: violation))
     }
-    try trial.demand(verdict, citing: model.requirement)
+    try trial.require(verdict.citing(model.requirement))
   }
 
   private func merged(_ attempts: [HistoryModel.Entry]) throws -> [HistoryModel.Entry] {
-    let sent = attempts.map { requests[$0.id - 1] }
+    let sent = attempts.map { (client: $0.client, body: requests[$0.id - 1].details.body) }
     var senders: [[UInt8]: Int] = [:]
     if sent.contains(where: { senders.updateValue($0.client, forKey: $0.body) ?? $0.client != $0.client }) {
       trial.tally.add(Self.equalRequestsCount)
     }
     return try trial.always {
       try attempts.mergingRetries(
-        by: { requests[$0.id - 1].body },
-        isRead: { $0.input.allSatisfy { [.read, .readList].contains($0.kind) } },
+        by: { requests[$0.id - 1].details.body },
+        isRead: { Self.isRead($0.input) },
         result: { $0.input.map { ["\($0.kind.rawValue)", $0.key] + $0.values } })
     }
   }
 
-  private func operation(_ number: Int, _ request: Request, _ entry: ProjectHistoryEntry)
-    -> HistoryModel.Entry
-  {
-    // A client that retries gives up on many attempts, and their replies could hide a wrong result.
-    let reply = request.abandonedMicroseconds == nil || mergesRetries ? trial.replies[number] : nil
+  private static func isRead(_ steps: [ProjectHistoryEntry.Step]) -> Bool {
+    steps.allSatisfy { [.read, .readList].contains($0.kind) }
+  }
+
+  private func historyEntry(of sent: Sent, _ entry: ProjectHistoryEntry) -> HistoryModel.Entry {
+    let request = sent.attempts[0]
+    let replyTime = mayBeRetriedWrite(sent, entry) ? nil : request.replyMicroseconds
+    var outcome: Checkers.Outcome<Void> = .unknown
+    if replyTime != nil, entry.ending != .unknown { outcome = entry.ending == .ok ? .ok(()) : .failed }
     return HistoryModel.Entry(
-      id: number, client: request.client, call: request.callMicroseconds,
-      return: reply?.timeMicroseconds ?? request.abandonedMicroseconds, input: entry.steps,
-      outcome: reply == nil || entry.ending == .unknown ? .unknown : entry.ending == .ok ? .ok(()) : .failed)
+      id: request.number, client: request.client, call: request.callMicroseconds,
+      return: replyTime ?? sent.details.abandonedMicroseconds, input: entry.steps, outcome: outcome)
+  }
+
+  /// Whether a client gave up on a write and sent an equal one, in a scenario that does not say that this is a retry. Two
+  /// successful replies may then stand for one effect or for two, so the late one proves nothing.
+  private func mayBeRetriedWrite(_ sent: Sent, _ entry: ProjectHistoryEntry) -> Bool {
+    guard !mergesRetries, sent.details.abandonedMicroseconds != nil, !Self.isRead(entry.steps) else { return false }
+    return requests.contains { $0 !== sent && $0.client == sent.client && $0.details.body == sent.details.body }
   }
 
   private func wait(_ milliseconds: Int) throws {
@@ -128,14 +140,14 @@ final class ProjectClients {
     if trial.judgesAfterAnswer() { try checkHistory() }
   }
 
-  private func openRequest(of client: Int) -> Int? {
-    requests.lastIndex { $0.client == client }.flatMap { trial.replies[$0 + 1] == nil ? $0 : nil }
+  private func unansweredRequest(of client: Int) -> Sent? {
+    while pool.clients.count < client { pool.addClient() }
+    return pool.operation(of: client - 1).flatMap { $0.attempts[0].isAnswered ? nil : $0 }
   }
 
   private func isFree(_ client: Int) -> Bool {
-    openRequest(of: client).map {
-      trial.nowMicroseconds - requests[$0].callMicroseconds >= Self.timeoutMicroseconds
-    } ?? true
+    guard let waiting = unansweredRequest(of: client) else { return true }
+    return trial.nowMicroseconds - waiting.attempts[0].callMicroseconds >= Self.timeoutMicroseconds
   }
 
   /// Returns the request's target; nil if the workload sends nothing.
@@ -148,25 +160,22 @@ final class ProjectClients {
 
   /// Sends a request. Its client gives up on the previous one.
   func send(_ body: [UInt8], from client: Int, to node: Int) {
-    if let open = openRequest(of: client) { requests[open].abandonedMicroseconds = trial.nowMicroseconds }
-    requests.append(Request(client: client, node: node, body: body, callMicroseconds: trial.nowMicroseconds))
-    _ = trial.request(encoded: body, to: node, client: client, isStep: false)
+    unansweredRequest(of: client)?.details.abandonedMicroseconds = trial.nowMicroseconds
+    let sent = pool.open(Request(body: body), by: client - 1)
+    requests.append(sent)
+    let request = pool.send(encoded: body, to: node, for: sent, afterMicroseconds: 0)
+    // The workload's code knows requests by their numbers, so nothing else may send any.
+    precondition(request.number == requests.count)
   }
 
   /// Waits for the reply to the last request, and throws if it is required and does not come.
   func awaitReply(withinMilliseconds limit: Int, requiredBy requirement: Requirement?) throws {
+    guard let request = requests.last?.attempts.first else { return }
     let start = trial.nowMilliseconds
-    let isAnswered = try trial.advance(
-      until: { trial.replies[requests.count] != nil }, withinMilliseconds: limit)
+    let isAnswered = try trial.advance(until: { request.isAnswered }, withinMilliseconds: limit)
     if isAnswered { trial.endWait(since: start, of: limit) }
-    if !isAnswered, let requirement, let request = requests.last {
-      throw Violation(
-        requirement, seen: "n\(request.node) must answer within \(limit) ms, but it did not.",
-        nodes: [NodeID(request.node)],
-        witnesses: [
-          .operation(
-            client: request.client, callMicroseconds: request.callMicroseconds, returnMicroseconds: nil)
-        ])
+    if let requirement {
+      try require(isAnswered, requirement, "n\(request.node) must answer within \(limit) ms, but it did not.", in: request)
     }
     try wait(1)
   }

@@ -52,7 +52,7 @@ final class ProjectFaults {
     for node in skewed.sorted() {
       trial.command(.setClock(node: node, driftPartsPerMillion: 0, wallOffsetMicroseconds: 0))
     }
-    try trial.endFaults { try trial.endCrashes(planned: []) }
+    try trial.endFaults()
   }
 
   /// A crash in a handler that sends is likelier to interrupt a protocol than one at a random time.

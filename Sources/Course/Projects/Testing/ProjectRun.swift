@@ -3,40 +3,48 @@ import Localization
 @_spi(Checker) import Runner
 import Workloads
 
-/// One seed of a project's scenario: faults and requests, the recovery, the goals, and the final requests.
-struct ProjectRun {
+/// One seed of a project's scenario, whose requests, invariants and goals come from the program itself.
+final class ProjectRun: Workload {
   /// A goal such as "some node holds the lease" may be false for a moment, so it gets several looks.
   private static let goalChecks: (count: Int, intervalMilliseconds: Int) = (20, 50)
 
-  private let trial: Trial
+  let trial: Trial
   private let plan: ProjectManifest.Scenario
   private let definition: ProjectDefinition
   private let clients: ProjectClients
+  private let faults: ProjectFaults
 
   init(_ trial: Trial, _ plan: ProjectManifest.Scenario, of definition: ProjectDefinition) {
     self.trial = trial
     self.plan = plan
     self.definition = definition
     clients = ProjectClients(trial, plan, model: definition.historyModel, code: trial)
+    faults = ProjectFaults(trial, plan)
   }
 
-  func perform() throws {
-    trial.observe(.outcomes) { try definition.checkInvariants($0, among: trial.nodes) }
-    try trial.start()
-    let faults = ProjectFaults(trial, plan)
-    try faults.run(rounds: plan.rounds, work: clients.work)
+  var invariants: [Invariant] {
+    [Invariant(.outcomes) { [self] in try definition.checkInvariants($0, among: trial.nodes) }]
+  }
+
+  func injectFaults(rounds: Int) throws { try faults.run(rounds: rounds, work: clients.work) }
+
+  func endFaults() throws {
     try clients.checkHistory()
-    try trial.always {
-      try faults.end()
-      try trial.pass(milliseconds: trial.working(plan.recoveryMilliseconds))
-      guard plan.clients == 0 || clients.hasSent else {
-        throw NotExercised(
-          "The workload sent no request before the final ones, so nothing was tested. Return a request from it, or give the scenario 0 clients."
-        )
-      }
-      try checkGoals()
-      try clients.sendFinalRequests()
+    try faults.end()
+  }
+
+  func requireGoals() throws {
+    try trial.pass(milliseconds: trial.working(plan.recoveryMilliseconds))
+    guard plan.clients == 0 || clients.hasSent else {
+      throw NotExercised(
+        "The workload sent no request before the final ones, so nothing was tested. Return a request from it, or give the scenario 0 clients."
+      )
     }
+    try checkGoals()
+    try clients.sendFinalRequests()
+  }
+
+  func audit() throws {
     try clients.checkHistory()
     try clients.requireActivity()
     guard plan.clients > 0 || !trial.messagesSent.isEmpty && !definition.checks.isEmpty else {

@@ -2,6 +2,7 @@ import Checkers
 import Curriculum
 @_spi(Checker) import LabKit
 import Runner
+import Workloads
 
 extension Suite {
   /// The suite of the project in the folder `name`. It has no stages until it is `loaded(by:)` its program.
@@ -13,8 +14,8 @@ extension Suite {
         var scenario = Scenario(
           "\(name).\(plan.name)",
           plan.faultList,
-          points: 0, seeds: plan.seeds, program: ProjectManifest.program, clusterSizes: plan.nodes
-        ) { try ProjectRun($0, plan, of: definition).perform() }
+          points: 0, seeds: plan.seeds, program: ProjectManifest.program, clusterSizes: plan.nodes,
+          faultRounds: plan.rounds, workload: { ProjectRun($0, plan, of: definition) })
         scenario.isSelfChecked = true
         return scenario
       }

@@ -5,6 +5,8 @@ struct HandOverState {
   var driver: (any StageDriver)?
   /// Whether a scenario is running, which lets go of the driver at its end.
   var isPerforming: Bool = false
+  /// Whether a script is running that the runner can continue.
+  var isInScript: Bool = false
   /// Nil unless the script is still going to hand over.
   var plan: HandOverPlan?
   var involvedNodes: [Int] = []

@@ -14,11 +14,6 @@ extension Trial {
     if handOverState.isPerforming { handOverState.driver = driver }
   }
 
-  /// Hands over now, in a run that starts its own nemesis next. That aims its first faults at the nodes.
-  package func beginHandOver(involving nodes: [Int]) throws {
-    try begin(HandOver(nodes: nodes, waitMilliseconds: 0))
-  }
-
   private func begin(_ handOver: HandOver) throws {
     try endScript()
     handOverState.handOver = handOver
@@ -39,10 +34,6 @@ extension Trial {
       try begin(handOver)
       try handOverState.driver?.takeOver()
     }
-    guard !hasEndedProgram else { return }
-    // Every run has the audit's crashes, so they say nothing about what the scenario covers.
-    let recorder = coverageRecorder.take()
-    defer { coverageRecorder = recorder }
-    try always { try handOverState.driver?.audit() }
+    try auditing { try handOverState.driver?.audit() }
   }
 }

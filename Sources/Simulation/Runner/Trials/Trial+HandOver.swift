@@ -6,6 +6,12 @@ public struct HandOver: Error, Sendable {
   public let nodes: [Int]
   /// How long the script was about to wait, if that is long; otherwise 0.
   public let waitMilliseconds: Int
+
+  /// Creates a hand-over, for a script that decides on it by itself.
+  package init(nodes: [Int], waitMilliseconds: Int = 0) {
+    self.nodes = nodes
+    self.waitMilliseconds = waitMilliseconds
+  }
 }
 
 /// When a composed seed's script hands over.
@@ -25,6 +31,24 @@ extension Trial {
     handOverState.plan =
       hasSituation && stream.chance(partsPerMillion: 600_000)
       ? .atSituation : .atRandom(oneIn: stream.element(of: [3, 8, 24]))
+  }
+
+  /// Runs a script, which may hand over at its steps or at its end, and returns whether it has.
+  package func allowingHandOver(_ script: () throws -> Void) throws -> Bool {
+    precondition(!handOverState.isInScript && handOver == nil)
+    do {
+      handOverState.isInScript = true
+      defer { handOverState.isInScript = false }
+      try script()
+      try handOverIfPlanned()
+      return false
+    } catch let handOver as HandOver {
+      // Leaving `always` or `withoutHandOver` halfway would break their promise.
+      precondition(handOverState.uninterruptibleDepth == 0)
+      try endScript()
+      handOverState.handOver = handOver
+      return true
+    }
   }
 
   /// Marks a point between two steps of a script at which the driver could take over.
@@ -69,7 +93,7 @@ extension Trial {
   }
 
   private func handOverIfPlanned(waitMilliseconds: Int) throws {
-    guard handOverState.plan != nil, handOverState.driver != nil, handOverState.uninterruptibleDepth == 0
+    guard handOverState.plan != nil, handOverState.driver != nil || handOverState.isInScript, handOverState.uninterruptibleDepth == 0
     else { return }
     handOverState.plan = nil
     throw HandOver(nodes: handOverState.involvedNodes, waitMilliseconds: waitMilliseconds)

@@ -25,6 +25,15 @@ extension Trial {
     }
   }
 
+  /// Runs the final audit, unless the program has ended in an optional feature.
+  package func auditing(_ audit: () throws -> Void) throws {
+    guard !hasEndedProgram else { return }
+    // Every run has the audit's crashes, so they say nothing about what the scenario covers.
+    let recorder = coverageRecorder.take()
+    defer { coverageRecorder = recorder }
+    try always(audit)
+  }
+
   /// Runs `body`, which waits for what correct nodes bring about in that time if nothing is broken, whatever the scenario did
   /// before. If nothing was, and `body` throws, it throws in a smaller run for the same reason.
   public func awaitingProgress<Result>(_ body: () throws -> Result) throws -> Result {

@@ -27,6 +27,7 @@ extension Trial {
   public func endScript() throws {
     shrinking.isUnconditional = false
     for watch in reactions.indices { unwatch(watch) }
+    plannedCrashes = []
     try pass(milliseconds: 0)
     for node in nodes {
       if isUp[node], !wholeness.isRunning(node) { command(.resume(node: node)) }

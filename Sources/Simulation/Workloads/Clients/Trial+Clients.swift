@@ -36,34 +36,4 @@ extension Trial {
   package func arrange(_ body: some WireValue, at node: Int, client: Int = 2) {
     _ = request(body, to: node, client: client, isStep: false)
   }
-
-  /// Restarts the nodes that are down.
-  package func restartCrashedNodes() { boot(nodes.filter { !isUp[$0] }) }
-
-  /// Starts an audit: ends the network's faults, and crashes and restarts the nodes together, so that none can learn from
-  /// another what it has lost.
-  package func restartForAudit(_ nodes: some Collection<Int>) throws {
-    try endScript()
-    heal()
-    setAllLinks(LinkProfile())
-    for node in nodes { crash(node) }
-    try pass(milliseconds: 1)
-    boot(nodes)
-    try pass(milliseconds: 1)
-  }
-
-  /// Cancels the planned crashes, and restarts the nodes that are down, also one whose crash was just due.
-  package func endCrashes(planned strikes: [Int]) throws {
-    for strike in strikes { unwatch(strike) }
-    try advance(milliseconds: 1)
-    restartCrashedNodes()
-    try advance(milliseconds: 1)
-  }
-
-  /// Starts a scenario's fault-free phase: heals the network, then lets `restart` bring the nodes back.
-  package func endFaults(restart: () throws -> Void) rethrows {
-    heal()
-    setAllLinks(LinkProfile())
-    try restart()
-  }
 }

@@ -33,7 +33,7 @@ extension Nemesis {
   func crashInHandler(_ node: Int) {
     guard targets.crashable.contains(node) else { return trial.crash(node) }
     let event = trial.choices.element(of: [Watch.Event.persisted, .persisted, .sent, .replied])
-    followUps.keep(trial.strike(node, at: event, occurrence: trial.choices.next(in: 1...6)))
+    followUps.keep(trial.crash(on: Watch(event, on: node, occurrence: trial.choices.next(in: 1...6))))
   }
 
   func restart(_ nodes: [Int]) {

@@ -20,10 +20,8 @@ extension Trial {
     to requests: [some WireValue], from node: Int, client: Int, withinMilliseconds limit: Int,
     where isWanted: (Reply) -> Bool
   ) throws -> Reply? {
-    let numbers = requests.map { request($0, to: node, client: client, isStep: false) }
-    func wanted() throws -> Reply? {
-      try numbers.compactMap { replies[$0] }.map { try Reply(wireBytes: $0.body) }.first(where: isWanted)
-    }
+    let sent = requests.map { send($0, to: node, client: client) }
+    func wanted() throws -> Reply? { try sent.compactMap { try $0.reply() }.first(where: isWanted) }
     _ = try advance(until: { try wanted() != nil }, withinMilliseconds: limit)
     return try wanted()
   }

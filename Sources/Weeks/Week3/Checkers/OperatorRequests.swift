@@ -5,9 +5,9 @@ import Workloads
 
 /// Requests that no client waits for, such as a rebuild or a redrive. They too must be answered in time.
 struct OperatorRequests {
-  private var open: [SentRequest<Text>] = []
+  private var open: [OldSentRequest<Text>] = []
 
-  mutating func add(_ request: SentRequest<Text>) { open.append(request) }
+  mutating func add(_ request: OldSentRequest<Text>) { open.append(request) }
 
   mutating func requireAnswers(withinMilliseconds limit: Int, in trial: Trial) throws {
     open.removeAll { trial.replies[$0.number] != nil || trial.isInterrupted($0) }

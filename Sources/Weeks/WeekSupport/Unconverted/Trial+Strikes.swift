@@ -1,15 +1,8 @@
 import LabKit
 import Runner
+import Workloads
 
 extension Trial {
-  /// Boots all nodes. No smaller run does without that.
-  package func start() throws {
-    try always {
-      boot(nodes)
-      try advance(milliseconds: 1)
-    }
-  }
-
   /// Lets a node fall in the midst of a handler that asks for such an effect: after any number of its effects, or after one
   /// of `counts`. `peer` is whom it sends to or hears from, if not anybody. Returns the watch, which `unwatch` ends.
   package func strike(
@@ -39,36 +32,27 @@ extension Trial {
       if restarts { boot(hit.node) }
     }
   }
-
-  /// Crashes a node in each of its next handlers that write, after some of their effects, and restarts it at once. Returns
-  /// the watch, which `unwatch` ends.
-  package func restartInWrites(_ node: Int, count: Int) -> Int {
-    watch(Watch(.persisted, on: node, maximumHits: count)) { [unowned self] hit, _ in
-      // Most mistakes in the order of effects show if only the last write is missing.
-      let lastWrite = hit.effects.lastIndex(where: \.isWrite) ?? 0
-      let anyCount = choices.next(in: 0...hit.effects.count)
-      applyFirst(choices.chance(partsPerMillion: 400_000) ? lastWrite : anyCount)
-      crash(node)
-      boot(node)
-    }
-  }
-}
-
-extension WatchHit {
-  /// For a strike: right after the handler's first write, or before all its effects if it writes nothing.
-  package var afterFirstWrite: ClosedRange<Int> {
-    let count = effects.firstIndex(where: \.isWrite).map { $0 + 1 } ?? 0
-    return count...count
-  }
 }
 
 extension EffectKind {
-  fileprivate var isWrite: Bool { if case .persist = self { true } else { false } }
-
   fileprivate var outlivesNode: Bool {
     switch self {
     case .send, .persist, .reply, .output: true
     case .setTimer, .cancelTimer: false
     }
+  }
+}
+
+extension Trial {
+  /// Cancels the planned crashes, and restarts the nodes that are down.
+  package func endCrashes(planned strikes: [Int]) throws {
+    for strike in strikes { unwatch(strike) }
+    try endCrashes()
+  }
+
+  /// Heals the network, then lets `restart` bring the nodes back.
+  package func endFaults(restart: () throws -> Void) rethrows {
+    healNetwork()
+    try restart()
   }
 }

@@ -1,26 +1,27 @@
 import Checkers
 import LabKit
 import Runner
+import Workloads
 
-/// What a service's clients ask for, and what they make of the replies. The extension runs them on a `ClientPool`.
-package protocol Workload: AnyObject {
+/// What a service's clients ask for, and what they make of the replies. The extension runs them on a `OldClientPool`.
+package protocol OldWorkload: AnyObject {
   associatedtype Details
   associatedtype Reply: WireValue
 
-  var pool: ClientPool<Details> { get }
+  var pool: OldClientPool<Details> { get }
   /// Gives a turn to a client that has rested and waits for nothing.
   func begin(_ client: Int)
   /// Records or checks a reply.
-  func take(_ reply: Reply, at microseconds: Int, to request: SentRequest<Details>) throws
+  func take(_ reply: Reply, at microseconds: Int, to request: OldSentRequest<Details>) throws
   /// Handles a request whose node crashed before it replied.
-  func lose(_ request: SentRequest<Details>)
+  func lose(_ request: OldSentRequest<Details>)
   /// Throws the violation for a request that a running node has not answered in time, unless that is excused.
-  func timeOut(_ request: SentRequest<Details>) throws
+  func timeOut(_ request: OldSentRequest<Details>) throws
   /// Lets time pass until a client can continue.
   func idle(withinMilliseconds limit: Int) throws
 }
 
-extension Workload {
+extension OldWorkload {
   package var trial: Trial { pool.trial }
 
   /// Boots all nodes.
@@ -61,7 +62,7 @@ extension Workload {
   }
 
   /// Lets time pass while some request in flight satisfies a condition. No client gets a turn.
-  package func wait(for isAwaited: (SentRequest<Details>) -> Bool) throws {
+  package func wait(for isAwaited: (OldSentRequest<Details>) -> Bool) throws {
     while pool.inFlight.contains(where: isAwaited) {
       try trial.idle()
       try hear()
