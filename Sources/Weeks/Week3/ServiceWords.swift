@@ -146,6 +146,13 @@ enum ServiceWords {
       ? "no totals" : totals.sorted { $0.key < $1.key }.map { "\($0.key) \($0.value)" }.joined(by: ", ")
   }
 
+  /// A reply as Swift prints it, but with offsets in the same order in every run.
+  static func spelledOut(_ reply: LogReply) -> String {
+    guard case .offsets(let offsets) = reply else { return "\(reply)" }
+    let pairs = offsets.sorted { $0.key < $1.key }.map { "\($0): \($1)" }
+    return "offsets(\(pairs.joined(separator: ", ")))"
+  }
+
   private static func words(_ offsets: [Int: Int]) -> Text {
     offsets.isEmpty
       ? "nothing"

@@ -17,13 +17,14 @@ extension Stage {
     clusterSizes: [3]
   ) { trial in
     let clients = LogClients(trial, LogBehaviour(topics: ["orders", "payments"], isAudited: false))
-    try clients.start()
+    clients.maxDuplicatePercent = 10
+    return clients
+  } script: { trial, clients in
     for round in 0..<12 {
       let topic = clients.behaviour.topics[round % 2]
       try clients.append(topic, key: "customer\(round % 5)", through: trial.choices.next(in: trial.nodes))
     }
     try clients.work(milliseconds: 500)
-    try clients.closeInCalm(mostRepeatsPercent: 10)
   }
 
   private static let place = Scenario(
@@ -32,7 +33,9 @@ extension Stage {
     clusterSizes: [3], isScattered: true
   ) { trial in
     let clients = LogClients(trial)
-    try clients.start()
+    clients.maxDuplicatePercent = 10
+    return clients
+  } script: { trial, clients in
     for key in 0..<6 {
       for node in trial.nodes { try clients.place("customer\(key)", through: node) }
     }
@@ -40,7 +43,6 @@ extension Stage {
     trial.boot(1)
     try trial.advance(milliseconds: 1)
     for key in 0..<6 { try clients.place("customer\(key)", through: 1) }
-    try clients.closeInCalm(mostRepeatsPercent: 10)
   }
 
   private static let poll = Scenario(
@@ -49,7 +51,9 @@ extension Stage {
   ) { trial in
     let clients = LogClients(trial, LogBehaviour(producers: 2, keys: 3, isAudited: false))
     trial.cancelHandOver()
-    try clients.start()
+    clients.maxDuplicatePercent = 10
+    return clients
+  } script: { trial, clients in
     var positions = Array(repeating: 0, count: LogBounds.partitions)
     for _ in 0..<15 {
       try clients.work(milliseconds: trial.choices.next(in: 0...120))
@@ -60,32 +64,29 @@ extension Stage {
         through: trial.choices.next(in: trial.nodes)
       ).next
     }
-    try clients.closeInCalm(mostRepeatsPercent: 10)
   }
   .composed()
 
   private static let spread = Scenario(
     "3A.spread", "one node is down; the other partitions stay available", points: 1,
     bound: "reply `.unknown` within \(LogBounds.answerMilliseconds) ms if the owner is down", seeds: 30,
-    program: "log", clusterSizes: [3]
-  ) { trial in
-    let clients = LogClients(trial, LogBehaviour(topics: LogClients.spreadTopics))
-    try clients.start()
+    program: "log", clusterSizes: [3],
+    workload: { LogClients($0, LogBehaviour(topics: LogClients.spreadTopics)) }
+  ) { trial, clients in
     try clients.work(milliseconds: 200)
     try clients.drain()
-    var spread = PartitionSpread()
     for node in trial.choices.shuffled(Array(trial.nodes)) {
       trial.crash(node)
       try trial.advance(milliseconds: 1)
       let others = trial.nodes.filter { $0 != node }
       let unavailable = try clients.requireSomePartitions(through: trial.choices.element(of: others))
-      // A smaller run may have left out a restart.
-      if others.allSatisfy({ trial.isUp[$0] }) { spread.unavailable[node] = unavailable }
+      // Shrinking may have removed a restart.
+      if others.allSatisfy({ trial.isUp[$0] }) { clients.checker.spread.unavailable[node] = unavailable }
       trial.boot(node)
       try trial.advance(milliseconds: 1)
     }
-    try clients.closeInCalm()
-    try trial.require(spread.check(topics: clients.behaviour.topics))
+  } epilogue: { trial, clients in
+    try trial.require(clients.checker.spread.check(topics: clients.behaviour.topics))
   }
   .reaching("a broker serves some partitions while others are unavailable")
 
@@ -95,22 +96,20 @@ extension Stage {
   ) { trial in
     let clients = LogClients(trial, LogBehaviour(members: 2))
     trial.reachSituationAtCrashInHandler()
-    try clients.start()
+    return clients
+  } script: { trial, clients in
     for round in 0..<6 {
       trial.setAllLinks(round % 2 == 0 ? LinkProfile() : .harsh)
-      clients.strike(
-        trial.choices.next(in: trial.nodes), at: trial.choices.element(of: [.persisted, .replied, .sent]),
+      trial.planCrash(
+        of: trial.choices.next(in: trial.nodes), at: trial.choices.element(of: [.persisted, .replied, .sent]),
         occurrence: trial.choices.next(in: 1...4))
-      let fallen = try clients.work(
-        until: { trial.nodes.contains { !trial.isUp[$0] } },
-        withinMilliseconds: trial.choices.next(in: 100...600))
-      if fallen { try clients.work(milliseconds: trial.choices.next(in: 0...1) * 300) }
+      let hasCrashed = try clients.workUntilCrash(withinMilliseconds: trial.choices.next(in: 100...600))
+      if hasCrashed { try clients.work(milliseconds: trial.choices.next(in: 0...1) * 300) }
       trial.boot(trial.nodes.filter { !trial.isUp[$0] })
       try trial.advance(milliseconds: 1)
     }
     try clients.endFaults()
-    for _ in 0..<2 { try clients.strikeHalfway(andFetch: LogClients.group(of: "orders")) }
-    try clients.closeInCalm()
+    for _ in 0..<2 { try clients.crashBeforeLastWrite(andFetch: LogClients.group(of: "orders")) }
   }
   .reaching("a node crashes between two effects of a handler")
   .composed()
@@ -118,26 +117,24 @@ extension Stage {
   private static let groups = Scenario(
     "3A.groups", "members join, leave and time out; the group rebalances", points: 3,
     bound: "a member is removed after \(LogBounds.expiryMilliseconds) ms without rejoining", program: "log",
-    clusterSizes: [3]
-  ) { trial in
-    let clients = LogClients(trial)
-    try clients.start()
+    clusterSizes: [3],
+    workload: { LogClients($0) }
+  ) { trial, clients in
     let group = LogClients.group(of: "orders")
     var members = GroupMembers(clients, group, testsLimits: trial.isComposed)
     trial.cancelHandOver()
     if trial.isExtended || trial.isComposed { try members.requireSlowMembersToStay() }
     for round in 0..<6 {
       switch trial.choices.next(in: 0...2) {
-      case 0 where members.present.count > 1: try members.leave()
-      case 1 where members.present.count > 1: try members.fallSilent()
-      default: try members.come("m\(round)")
+      case 0 where members.view.present.count > 1: try members.leave()
+      case 1 where members.view.present.count > 1: try members.timeOut()
+      default: try members.join("m\(round)")
       }
       try members.requireSharing()
       try members.requireCommits()
     }
     if trial.isExtended { try members.requireVanishedMembersToExpire() }
     if members.hasReassignedAfterTimeout { trial.reachSituation() }
-    try clients.closeInCalm()
   }
   .reaching("a member times out, and the others take over its partitions")
   .extended(oneIn: 4)
@@ -152,13 +149,14 @@ extension Stage {
       LogBehaviour(
         members: 3, foreignPartsPerMillion: 200_000, absencePartsPerMillion: 60_000, restMilliseconds: 0...20)
     )
-    try clients.start()
+    return clients
+  } script: { trial, clients in
     trial.setAllLinks(.harsh)
     try clients.work(milliseconds: 5_000)
     trial.crash(trial.choices.next(in: trial.nodes))
     try clients.work(milliseconds: 500)
-    try clients.closeInCalm()
-    let commits = clients.groups.values.flatMap(\.commits)
+  } epilogue: { trial, clients in
+    let commits = clients.checker.groups.values.flatMap(\.commits)
     if commits.contains(where: { $0.end != .committed && $0.end != .unknown }) { trial.reachSituation() }
   }
   .reaching("a broker refuses a commit")
@@ -167,21 +165,20 @@ extension Stage {
   private static let retain = Scenario(
     "3A.retain", "retention deletes old records but keeps unconsumed ones", points: 2, seeds: 50,
     program: "log",
-    clusterSizes: [3]
-  ) { trial in
-    let clients = LogClients(trial, LogBehaviour(members: 1, retentionsPartsPerMillion: 100_000))
-    try clients.start()
+    clusterSizes: [3],
+    workload: { LogClients($0, LogBehaviour(members: 1, retentionsPartsPerMillion: 100_000)) }
+  ) { trial, clients in
     let group = ConsumerGroup("audit", of: "orders")
     let joins = trial.choices.chance(partsPerMillion: 500_000)
-    if joins { _ = try clients.join(group, "a1", through: 1) }
+    if joins { try clients.join(group, "a1", through: 1) }
     try clients.work(milliseconds: 3_000)
     try clients.drain()
-    try clients.judge()
+    try clients.checker.checkHistories()
     for topic in clients.behaviour.topics where try clients.requireRetention(of: topic) {
       trial.reachSituation()
     }
     trial.crash(trial.choices.next(in: trial.nodes))
-    try clients.closeInCalm()
+  } epilogue: { _, clients in
     try clients.requireNewRecordsToStay()
   }
   .reaching("retention keeps old records because a group has not committed them")
@@ -189,7 +186,7 @@ extension Stage {
 
   private static let chaos = Scenario(
     "3A.chaos", "crashes and network partitions under load", points: 1, program: "log",
-    clusterSizes: [3]
+    clusterSizes: [3], faultRounds: 12
   ) { trial in
     let swarm = Swarm(trial)
     let clients = LogClients(
@@ -203,17 +200,16 @@ extension Stage {
         retentionsPartsPerMillion: swarm.rate("retention", 30_000, or: 500_000),
         restMilliseconds: swarm.setting("think-time", 0...40, or: 0...300),
         maxRetained: swarm.setting("retained", 20, or: 0)))
-    try clients.start()
-    try clients.endureFaults(rounds: 12)
-    try clients.closeInCalm()
-    guard trial.isExtended, !swarm.enables("no-lost-broker") else { return }
+    return clients
+  } epilogue: { trial, clients in
+    guard trial.isExtended, !Swarm(trial).enables("no-lost-broker") else { return }
     // Partitions are not replicated, so from here on requests need a reply but may fail.
     trial.crashForever(trial.choices.next(in: trial.nodes))
     trial.note(situation: "node-never-returns")
     try trial.pass(milliseconds: 1)
     try clients.work(milliseconds: 3_000)
     try clients.drain()
-    try clients.judge()
+    try clients.checker.checkHistories()
   }
   .extended(oneIn: 5)
   .composed(oneIn: 3)

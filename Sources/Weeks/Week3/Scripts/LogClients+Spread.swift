@@ -1,4 +1,3 @@
-import Checkers
 import LabKit
 import Runner
 import Workloads
@@ -18,43 +17,27 @@ extension LogClients {
         let served = try trial.firstReply(
           to: polls, from: node, client: 90, withinMilliseconds: LogBounds.successMilliseconds
         ) { (reply: LogReply) in reply != .unknown }
-        guard served == nil else { return }
-        throw Violation(
-          .partitionsAreSpreadAcrossNodes,
-          seen:
-            "Only one node is down, but n\(node) could not serve a poll of any of the \(polls.count) partitions.",
-          nodes: [NodeID(node), NodeID(down)])
+        try checker.requireAvailablePartition(served != nil, amongPolls: polls.count, nodes: [node, down])
       }
     }
   }
 
-  /// While a node is down, the partitions of the others are read. Returns the unavailable ones.
+  /// Polls every partition while a node is down, and returns the unavailable ones.
   func requireSomePartitions(through node: Int) throws -> [Partition] {
-    let asked = behaviour.topics.flatMap { topic in
-      (0..<LogBounds.partitions).map { openPoll(Partition(topic, $0), from: 0, limit: 1_000, node, nil) }
+    let partitions = behaviour.topics.flatMap { topic in (0..<LogBounds.partitions).map { Partition(topic, $0) } }
+    let polls = partitions.map { send(.poll($0, from: 0, limit: 1_000), to: node) }
+    let replies = try polls.map(awaitReply)
+    let available = zip(partitions, replies).filter { $1 != nil && $1 != .unknown }.map(\.0)
+    let unavailable = partitions.filter { !available.contains($0) }
+    try checker.requireAvailablePartition(!available.isEmpty, amongPolls: polls.count, nodes: [node])
+    guard let partition = unavailable.first else { return [] }
+    trial.reachSituation()
+    // This poll needs its reply, however many others succeed meanwhile.
+    send(.poll(partition, from: 0, limit: 1), to: node)
+    for _ in 0..<(LogBounds.answerMilliseconds / 50 + 2) {
+      for partition in available { send(.poll(partition, from: 0, limit: 1), to: node) }
+      try advance(milliseconds: 50)
     }
-    let answers = try asked.map { request in try perform { request } }
-    let partitions = behaviour.topics.flatMap { topic in
-      (0..<LogBounds.partitions).map { Partition(topic, $0) }
-    }
-    let (read, resting) = (
-      zip(partitions, answers).filter { $1 != nil && $1 != .unknown }.map(\.0),
-      zip(partitions, answers).filter { $1 == nil || $1 == .unknown }.map(\.0)
-    )
-    if !read.isEmpty {
-      if !resting.isEmpty { trial.reachSituation() }
-      // Who asks for what rests is told so, however many ask for the rest meanwhile.
-      for partition in resting.prefix(1) { openPoll(partition, from: 0, limit: 1, node, nil) }
-      for _ in 0..<(LogBounds.answerMilliseconds / 50 + 2) where !resting.isEmpty {
-        for partition in read { openPoll(partition, from: 0, limit: 1, node, nil) }
-        try advance(milliseconds: 50)
-      }
-      return resting
-    }
-    throw Violation(
-      .partitionsAreSpreadAcrossNodes,
-      seen:
-        "Only one node is down, but n\(node) could not serve a poll of any of the \(asked.count) partitions.",
-      nodes: [NodeID(node)])
+    return unavailable
   }
 }

@@ -23,3 +23,17 @@ extension ServiceRun {
     trial.note(situation: "long-outage")
   }
 }
+
+extension Workload {
+  /// In an extended seed, cuts off one of the nodes for a long time while the service has work for it. The partition stays
+  /// in effect.
+  func holdOutage(ofOneOf nodes: [Int]) throws {
+    guard trial.isExtended, trial.faultScript.isEmpty else { return }
+    try trial.endFaults()
+    try work(milliseconds: 300)
+    trial.isolate([trial.choices.element(of: nodes)])
+    try work(milliseconds: 600)
+    try trial.waitLong { try work(milliseconds: $0) }
+    trial.note(situation: "long-outage")
+  }
+}

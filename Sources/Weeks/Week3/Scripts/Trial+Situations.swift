@@ -1,37 +1,30 @@
 import LabKit
 import Runner
 
-/// Passive proofs of a scenario's situation. Call them after creating the clients, which set the first observer.
+/// Passive proofs of a scenario's situation.
 extension Trial {
-  /// Reaches the situation at the first record that satisfies a condition.
-  func reachSituation(seeingMessages: Bool = false, when condition: @escaping (TraceRecord) -> Bool) {
-    let previous = observe
-    observesOnlyNews = !seeingMessages && (previous == nil || observesOnlyNews)
-    observe = { [unowned self] time, record in
-      try previous?(time, record)
-      if !hasReachedSituation, condition(record) { reachSituation() }
-    }
-  }
-
   func reachSituationAtCrashInHandler() {
-    reachSituation { if case .crashed(_, isCutShort: true) = $0 { true } else { false } }
+    reachSituation { if case .crashed(isCutShort: true) = $0.kind { true } else { false } }
   }
 
   func reachSituation(atSagaEffect kind: SagaEffect.Kind) {
-    reachSituation { record in
-      guard case .output(_, let body) = record else { return false }
+    reachSituation { event in
+      guard case .output(let body) = event.kind else { return false }
       return (try? SagaEffect(wireBytes: body))?.kind == kind
     }
   }
 
-  /// Reaches the situation when a node restarts while its messages are in flight. The other nodes must talk only to it,
-  /// and the network must neither lose nor duplicate messages.
+  /// Reaches the situation when a node restarts while its messages are in flight. The network must neither lose nor
+  /// duplicate messages.
   func reachSituation(atRestartWithMessagesFrom sender: Int) {
     var inFlight = 0
-    reachSituation(seeingMessages: true) { record in
-      if case .sent(let receiver, _, _) = record, receiver != sender { inFlight += 1 }
-      if case .delivered(let receiver, sender, _, _) = record, receiver != sender { inFlight -= 1 }
-      if case .started(sender, _) = record { return inFlight > 0 }
+    reachSituation(seeing: .everything) { event in
+      switch event.kind {
+      case .sent(let message, _) where message.from == sender && message.to != sender: inFlight += 1
+      case .received(let message) where message.from == sender && message.to != sender: inFlight -= 1
+      case .started where event.node == sender: return inFlight > 0
+      default: break
+      }
       return false
     }
   }

@@ -11,7 +11,7 @@ struct LogBehaviour {
   var foreignPartsPerMillion = 0
   /// How many in a million of a member's steps are its leave, or a long silence.
   var absencePartsPerMillion = 0
-  /// How many in a million of the producers' steps are an operator's wish that few records be kept.
+  /// How many in a million of the producers' steps are retention requests.
   var retentionsPartsPerMillion = 0
   var restMilliseconds = 0...40
   /// The largest number of records that an operator asks a partition to keep.
