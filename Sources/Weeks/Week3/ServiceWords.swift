@@ -179,6 +179,9 @@ enum ServiceWords {
     }
   }
 
+  /// "2 book"
+  static func brief(_ order: Order) -> String { "\(order.quantity) \(order.item)" }
+
   static func words(_ request: OrderRequest) -> Text {
     switch request {
     case .place(let user, let key, let order):
