@@ -24,10 +24,11 @@ extension Stage {
     bound: calmBound, seeds: 50, program: "inventory", clusterSizes: [1]
   ) { trial in
     let clients = ConsumerClients(trial, .inventory)
-    clients.habits.repeatsPercent = 0
-    try trial.start()
+    clients.mix.repeatsPercent = 0
+    clients.settleMilliseconds = ConsumerBounds.calmMilliseconds
+    return clients
+  } script: { _, clients in
     try clients.work(milliseconds: 1_500)
-    try clients.closeInCalm(withinMilliseconds: ConsumerBounds.calmMilliseconds)
   }
 
   private static let twice = Scenario(
@@ -35,18 +36,19 @@ extension Stage {
     bound: calmBound, seeds: 70, program: "inventory", clusterSizes: [1]
   ) { trial in
     let clients = ConsumerClients(trial, .inventory)
-    clients.habits = .init(restMilliseconds: 0...20, repeatsPercent: 30, overtakenPercent: 30)
+    clients.mix = .init(restMilliseconds: 0...20, repeatsPercent: 30, overtakenPercent: 30)
     trial.cancelHandOver()
-    try trial.start()
+    clients.settleMilliseconds = ConsumerBounds.calmMilliseconds
+    return clients
+  } script: { trial, clients in
     try clients.work(milliseconds: 1_500)
     if trial.isExtended {
       try trial.waitLong { try clients.work(milliseconds: $0) }
       try clients.work(milliseconds: 100)
     }
     clients.placeWithheldOrders()
-    clients.tellAgain(40)
+    clients.repeatEvents(40)
     try clients.work(milliseconds: 200)
-    try clients.closeInCalm(withinMilliseconds: ConsumerBounds.calmMilliseconds)
   }
   .extended(oneIn: 20)
   .composed()
@@ -56,15 +58,15 @@ extension Stage {
     program: "inventory", clusterSizes: [1]
   ) { trial in
     let clients = ConsumerClients(trial, .inventory)
-    clients.habits.restMilliseconds = 0...20
+    clients.mix.restMilliseconds = 0...20
     trial.reachSituationAtCrashInHandler()
-    try trial.start()
+    return clients
+  } script: { trial, clients in
     for _ in 0..<8 {
-      clients.run.strikeService(within: 6, at: [.persisted, .persisted, .sent])
-      try clients.work(milliseconds: trial.choices.next(in: 50...500), untilServiceFalls: true)
-      try clients.run.raiseTheFallen()
+      trial.planCrash(of: clients.service.node, withinNext: 6, of: [.persisted, .persisted, .sent])
+      try clients.work(milliseconds: trial.choices.next(in: 50...500), untilCrashOf: [clients.service.node])
+      try trial.endCrashes()
     }
-    try clients.closeInCalm()
   }
   .reaching("a node crashes between two effects of a handler")
   .composed()
@@ -74,16 +76,17 @@ extension Stage {
     bound: settleBound, seeds: 80, program: "inventory", clusterSizes: [1]
   ) { trial in
     let clients = ConsumerClients(trial, .inventory)
-    clients.habits.restMilliseconds = trial.isExtended ? 0...50 : 0...15
-    try trial.start()
+    clients.mix.restMilliseconds = trial.isExtended ? 0...50 : 0...15
+    return clients
+  } script: { trial, clients in
     for _ in 0..<3 where !trial.isExtended {
       try clients.work(milliseconds: trial.choices.next(in: 100...400))
-      clients.idlerComes()
+      clients.addIdleMember()
       try clients.work(milliseconds: trial.choices.next(in: 50...1_500))
-      clients.idlerGoes(leaving: trial.choices.chance(partsPerMillion: 600_000))
+      clients.removeIdleMember(leaving: trial.choices.chance(partsPerMillion: 600_000))
     }
     if trial.isExtended { try clients.rebalanceWithLateReplies() }
-    try clients.closeInCalm()
+  } epilogue: { trial, clients in
     if trial.sentCount(like: ConsumerClients.refusal) > 0 { trial.reachSituation() }
   }
   .reaching("the log refuses a commit after a rebalance")
@@ -95,11 +98,12 @@ extension Stage {
     seeds: 60, program: "payments", clusterSizes: [1]
   ) { trial in
     let clients = ConsumerClients(trial, .payments)
-    clients.habits = .init(restMilliseconds: 0...80, repeatsPercent: 25, overtakenPercent: 20)
+    clients.mix = .init(restMilliseconds: 0...80, repeatsPercent: 25, overtakenPercent: 20)
     trial.cancelHandOver()
-    try trial.start()
+    clients.settleMilliseconds = ConsumerBounds.calmMilliseconds
+    return clients
+  } script: { _, clients in
     try clients.work(milliseconds: 1_500)
-    try clients.closeInCalm(withinMilliseconds: ConsumerBounds.calmMilliseconds)
   }
   .composed()
 
@@ -108,37 +112,37 @@ extension Stage {
     points: 3, bound: settleBound, seeds: 80, program: "payments", clusterSizes: [1]
   ) { trial in
     let clients = ConsumerClients(trial, .payments)
-    clients.habits = .init(restMilliseconds: 0...40, repeatsPercent: 10, overtakenPercent: 35)
-    try trial.start()
-    // While it has nothing else to ask the provider. It comes back to orders that are over meanwhile.
+    clients.mix = .init(restMilliseconds: 0...40, repeatsPercent: 10, overtakenPercent: 35)
+    return clients
+  } script: { trial, clients in
+    // The service crashes while it has nothing else for the provider. Its orders may be returned before it restarts.
     for _ in 0..<2 {
-      clients.run.strikeHalfway(clients.service.node)
-      try clients.work(milliseconds: 200, untilServiceFalls: true)
+      trial.planCrashBeforeLastWrite(of: clients.service.node)
+      try clients.work(milliseconds: 200, untilCrashOf: [clients.service.node])
       if trial.choices.chance(partsPerMillion: 500_000) { clients.returnAll() }
-      try clients.run.raiseTheFallen()
+      try trial.endCrashes()
     }
     for _ in 0..<5 {
       if trial.choices.chance(partsPerMillion: 700_000) {
-        clients.run.disturb(ConsumerClients.provider, clients.service.node)
+        trial.disturb(ConsumerClients.provider, clients.service.node)
       } else {
         trial.heal()
       }
       try clients.work(milliseconds: trial.choices.next(in: 50...500))
       if trial.choices.chance(partsPerMillion: 500_000) {
-        clients.run.strikeService(within: 8)
+        trial.planCrash(of: clients.service.node, withinNext: 8)
       } else {
-        // While it asks the provider, or has just done so.
-        clients.run.strike(
-          clients.service.node, at: .sent, to: ConsumerClients.provider,
+        // The crash comes around a request to the provider.
+        trial.planCrash(
+          of: clients.service.node, at: .sent, peer: ConsumerClients.provider,
           occurrence: trial.choices.next(in: 1...6))
       }
-      try clients.work(milliseconds: trial.choices.next(in: 50...600), untilServiceFalls: true)
-      try clients.run.raiseTheFallen()
+      try clients.work(milliseconds: trial.choices.next(in: 50...600), untilCrashOf: [clients.service.node])
+      try trial.endCrashes()
     }
-    try clients.run.holdOutage(ofOneOf: [ConsumerClients.provider, ConsumerClients.provider, ServiceRun.log])
-    { try clients.work(milliseconds: $0) }
-    try clients.closeInCalm()
-    if trial.sentCount(like: .transferred(id: "")) > clients.transfers.count { trial.reachSituation() }
+    try clients.holdOutage(ofOneOf: [ConsumerClients.provider, ConsumerClients.provider, NodeID.log.number])
+  } epilogue: { trial, clients in
+    if trial.sentCount(like: .transferred(id: "")) > clients.checker.transfers.count { trial.reachSituation() }
   }
   .reaching("the provider receives a transfer that it has already executed")
   .extended(oneIn: 12)
@@ -149,16 +153,16 @@ extension Stage {
   ) { trial in
     let clients = ConsumerClients(trial, .payments)
     let swarm = Swarm(trial)
-    clients.habits = .init(
+    clients.mix = .init(
       restMilliseconds: swarm.setting("think-time", 0...60, or: 0...600),
       repeatsPercent: swarm.rate("redelivery", 20, or: 60),
       overtakenPercent: swarm.rate("reordering", 15, or: 80))
-    try trial.start()
-    try clients.endureFaults(rounds: 12)
-    // The last thing that was said may be lost.
-    clients.run.disturb(ServiceRun.log, clients.service.node)
+    return clients
+  } script: { trial, clients in
+    try clients.injectFaults(rounds: 12)
+    // The last commit may be lost.
+    trial.disturb(NodeID.log.number, clients.service.node)
     try clients.work(milliseconds: 300)
-    try clients.closeInCalm()
   }
   .extended(oneIn: 6)
   .composed(oneIn: 3)

@@ -1,6 +1,5 @@
 import LabKit
 import Runner
-import WeekSupport
 
 extension ConsumerClients {
   static let refusal: ServiceMessage = .answer(.refused(generation: 0), call: 0)
@@ -12,23 +11,23 @@ extension ConsumerClients {
     let othersPartsPerMillion = trial.choices.element(of: [0, 150_000, 400_000])
     let commit = ServiceMessage.ask(.commit(.dispatch, member: "", generation: 0, offsets: [:]), call: 0).kind
     var hasRebalanced = false
-    idlerComes()
+    addIdleMember()
     try work(milliseconds: 300)
-    let replies = watchMessages(from: ServiceRun.log, to: service.node) { [unowned self] kind, hit in
+    let replies = watchMessages(from: NodeID.log.number, to: service.node) { [unowned self] kind, hit in
       let isLate =
         kind == Self.refusal.kind
         || !hasRebalanced && trial.choices.chance(partsPerMillion: othersPartsPerMillion)
       if isLate { delayReply(of: hit, milliseconds: delay) }
     }
     try work(milliseconds: 400)
-    let commits = watchMessages(from: service.node, to: ServiceRun.log) { [unowned self] kind, _ in
+    let commits = watchMessages(from: service.node, to: NodeID.log.number) { [unowned self] kind, _ in
       guard kind == commit else { return }
-      idlerGoes(leaving: true)
+      removeIdleMember(leaving: true)
       hasRebalanced = true
     }
     for _ in 0..<10 where !hasRebalanced { try work(milliseconds: 200) }
     trial.unwatch(commits)
-    idlerGoes(leaving: true)
+    removeIdleMember(leaving: true)
     try work(milliseconds: 100)
     trial.unwatch(replies)
     try work(milliseconds: delay + 400)
