@@ -10,6 +10,11 @@ public enum Verdict: Sendable, Equatable {
   /// The checker ran out before it could tell.
   case undecided(reason: Text)
 
+  /// Throws the violation, if there is one.
+  package func get() throws(Violation) {
+    if case .violated(let violation) = self { throw violation }
+  }
+
   /// The verdict of a reusable checker, with any violation citing a week's own requirement.
   public func citing(_ requirement: Requirement) -> Verdict {
     if case .violated(let violation) = self { .violated(violation.citing(requirement)) } else { self }

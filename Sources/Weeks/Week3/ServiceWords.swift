@@ -81,6 +81,14 @@ enum ServiceWords {
     }
   }
 
+  /// A sentence on each slow step of an order, to append to a verdict.
+  static func durations(_ milliseconds: [SagaStep: Int]) -> Text {
+    milliseconds.sorted { $0.key < $1.key }.map { step, duration -> Text in
+      duration == ChoreographyClients.neverMilliseconds
+        ? " In this run, the \(step) step never finishes." : " In this run, the \(step) step takes \(duration) ms."
+    }.joined(by: "")
+  }
+
   static func words(_ request: SagaRequest) -> Text {
     switch request {
     case .start(let order): "start \(order)"

@@ -21,24 +21,26 @@ extension Stage {
     bound: "each order completed within \(SagaBounds.calmMilliseconds) ms", seeds: 50, program: "saga",
     clusterSizes: [1]
   ) { trial in
-    let clients = SagaClients(trial, isCalm: true)
-    try trial.start()
-    clients.askForUnknown()
+    let clients = SagaClients(trial, isFaultFree: true)
+    clients.settleMilliseconds = SagaBounds.calmMilliseconds
+    return clients
+  } script: { _, clients in
+    clients.askForUnknownOrder()
     try clients.work(milliseconds: 1_000)
-    try clients.closeInCalm(withinMilliseconds: SagaBounds.calmMilliseconds)
   }
 
   private static let refused = Scenario(
     "3D.refused", "a participant refuses; some compensations need retries", points: 3,
     bound: decisionBound, seeds: 70, program: "saga", clusterSizes: [1]
   ) { trial in
-    let clients = SagaClients(trial, isCalm: true)
-    clients.trouble.refusedPercent = 60
-    clients.trouble.mostTimesPutOff = 3
+    let clients = SagaClients(trial, isFaultFree: true)
+    clients.mix.refusedPercent = 60
+    clients.mix.maxPostponements = 3
     trial.reachSituation(atSagaEffect: .undone)
-    try trial.start()
+    clients.settleMilliseconds = SagaBounds.decisionMilliseconds
+    return clients
+  } script: { _, clients in
     try clients.work(milliseconds: 1_000)
-    try clients.closeInCalm(withinMilliseconds: SagaBounds.decisionMilliseconds)
   }
   .reaching("a finished step is compensated")
 
@@ -48,13 +50,14 @@ extension Stage {
       "wait at least \(SagaBounds.patienceMilliseconds) ms for a step; \(decisionBound)", program: "saga",
     clusterSizes: [1]
   ) { trial in
-    let clients = SagaClients(trial, isCalm: true)
-    clients.trouble.slowPercent = 60
-    clients.trouble.mostTimesPutOff = 1
+    let clients = SagaClients(trial, isFaultFree: true)
+    clients.mix.slowPercent = 60
+    clients.mix.maxPostponements = 1
     trial.reachSituation(atSagaEffect: .blocked)
-    try trial.start()
+    clients.settleMilliseconds = SagaBounds.decisionMilliseconds
+    return clients
+  } script: { _, clients in
     try clients.work(milliseconds: 1_000)
-    try clients.closeInCalm(withinMilliseconds: SagaBounds.decisionMilliseconds)
   }
   .reaching("a compensation blocks a step that is not done yet")
   .composed(oneIn: 3)
@@ -63,17 +66,17 @@ extension Stage {
     "3D.between", "the orchestrator crashes between effects; starts are retried", points: 4,
     bound: settleBound, program: "saga", clusterSizes: [1]
   ) { trial in
-    let clients = SagaClients(trial, isCalm: false)
-    clients.trouble = .init(
-      refusedPercent: 30, slowPercent: 20, mostTimesPutOff: 2, repeatsPercent: 25, restMilliseconds: 0...120)
+    let clients = SagaClients(trial, isFaultFree: false)
+    clients.mix = .init(
+      refusedPercent: 30, slowPercent: 20, maxPostponements: 2, repeatsPercent: 25, restMilliseconds: 0...120)
     trial.reachSituationAtCrashInHandler()
-    try trial.start()
+    return clients
+  } script: { trial, clients in
     for _ in 0..<8 {
-      clients.run.strikeService(within: 8)
-      try clients.work(milliseconds: trial.choices.next(in: 50...600), untilServiceFalls: true)
-      try clients.run.raiseTheFallen()
+      trial.planCrash(of: SagaClients.service, withinNext: 8)
+      try clients.work(milliseconds: trial.choices.next(in: 50...600), untilCrashOf: [SagaClients.service])
+      try trial.endCrashes()
     }
-    try clients.closeInCalm()
   }
   .reaching("a node crashes between two effects of a handler")
   .composed()
@@ -82,33 +85,33 @@ extension Stage {
     "3D.late", "messages sent before an orchestrator crash arrive late", points: 3,
     bound: settleBound, program: "saga", clusterSizes: [1]
   ) { trial in
-    let clients = SagaClients(trial, isCalm: false)
+    let clients = SagaClients(trial, isFaultFree: false)
+    trial.reachSituation(atRestartWithMessagesFrom: SagaClients.service)
+    return clients
+  } script: { trial, clients in
     let service = SagaClients.service
-    let patience = SagaBounds.patienceMilliseconds
-    trial.reachSituation(atRestartWithMessagesFrom: service)
-    try trial.start()
+    let timeout = SagaBounds.patienceMilliseconds
     for _ in 0..<6 {
       let step = trial.choices.element(of: [SagaStep.payment, .inventory])
       let participant = step.participant.number
-      // It is done a little later than it is waited for.
-      let milliseconds = trial.choices.next(in: patience + 200...2 * patience)
-      if trial.takes(.request) { clients.start(slow: [step: milliseconds]) }
+      // The step ends a little after the required wait.
+      let milliseconds = trial.choices.next(in: timeout + 200...2 * timeout)
+      if trial.takes(.request) { clients.startOrder(slow: [step: milliseconds]) }
       try clients.wait(milliseconds: 100)
-      let delay = trial.choices.next(in: 200...patience)
+      let delay = trial.choices.next(in: 200...timeout)
       trial.command(
         .setLink(
           from: service, to: participant,
           LinkProfile(delayMicroseconds: delay * 1_000...(delay + 100) * 1_000)))
-      let isBack = trial.choices.chance(partsPerMillion: 700_000)
-      if isBack { try clients.wait(milliseconds: trial.choices.next(in: patience - 150...patience + 350)) }
-      clients.run.strike(
-        service, at: .sent, to: participant, occurrence: trial.choices.next(in: 1...(isBack ? 3 : 8)))
-      try clients.wait(milliseconds: 1_000, untilServiceFalls: true)
+      let timesOut = trial.choices.chance(partsPerMillion: 700_000)
+      if timesOut { try clients.wait(milliseconds: trial.choices.next(in: timeout - 150...timeout + 350)) }
+      trial.planCrash(
+        of: service, at: .sent, peer: participant, occurrence: trial.choices.next(in: 1...(timesOut ? 3 : 8)))
+      try clients.wait(milliseconds: 1_000, untilCrashOf: [SagaClients.service])
       trial.setAllLinks(LinkProfile())
-      try clients.run.raiseTheFallen()
-      try clients.wait(milliseconds: trial.choices.next(in: 100...patience))
+      try trial.endCrashes()
+      try clients.wait(milliseconds: trial.choices.next(in: 100...timeout))
     }
-    try clients.closeInCalm()
   }
   .reaching("the orchestrator restarts while its messages are in flight")
   .composed()
@@ -117,36 +120,34 @@ extension Stage {
     "3D.lost", "messages are lost, duplicated or late; participants crash", points: 1,
     bound: settleBound, seeds: 80, program: "saga", clusterSizes: [1]
   ) { trial in
-    let clients = SagaClients(trial, isCalm: false)
-    clients.trouble = .init(
-      refusedPercent: 20, slowPercent: 20, mostTimesPutOff: 2, restMilliseconds: 0...300)
-    try trial.start()
+    let clients = SagaClients(trial, isFaultFree: false)
+    clients.mix = .init(
+      refusedPercent: 20, slowPercent: 20, maxPostponements: 2, restMilliseconds: 0...300)
+    return clients
+  } script: { trial, clients in
     for _ in 0..<(trial.isExtended ? 1 : 4) {
       trial.setAllLinks(.harsh)
       try clients.work(milliseconds: trial.choices.next(in: 200...1_500))
       trial.crash(trial.choices.next(in: 1...4))
       try clients.work(milliseconds: trial.choices.next(in: 50...3_500))
-      try clients.run.raiseTheFallen()
+      try trial.endCrashes()
     }
-    try clients.run.holdOutage(ofOneOf: Array(1...4)) { try clients.work(milliseconds: $0) }
-    try clients.closeInCalm()
+    try clients.holdOutage(ofOneOf: Array(1...4))
   }
   .extended(oneIn: 4)
   .composed()
 
   private static let chaos = Scenario(
-    "3D.chaos", "all faults combined", points: 3, bound: settleBound, program: "saga", clusterSizes: [1]
+    "3D.chaos", "all faults combined", points: 3, bound: settleBound, program: "saga", clusterSizes: [1], faultRounds: 12
   ) { trial in
-    let clients = SagaClients(trial, isCalm: false)
+    let clients = SagaClients(trial, isFaultFree: false)
     let swarm = Swarm(trial)
-    clients.trouble = .init(
+    clients.mix = .init(
       refusedPercent: swarm.rate("refusals", 25, or: 90), slowPercent: swarm.rate("slow-steps", 25, or: 90),
-      mostTimesPutOff: swarm.setting("retries", 3, or: 0),
+      maxPostponements: swarm.setting("retries", 3, or: 0),
       repeatsPercent: swarm.rate("repeated-starts", 15, or: 45),
       restMilliseconds: swarm.setting("think-time", 0...120, or: 0...1_000))
-    try trial.start()
-    try clients.endureFaults(rounds: 12)
-    try clients.closeInCalm()
+    return clients
   }
   .extended(oneIn: 6)
   .composed(oneIn: 3)

@@ -51,3 +51,16 @@ extension SagaReply {
   /// Whether it says how a saga ended.
   var isFinal: Bool { self == .completed || self == .cancelled }
 }
+
+extension SagaRules.Effect {
+  init(_ kind: SagaEffect.Kind) {
+    switch kind {
+    case .begun: self = .begun
+    case .done: self = .done
+    case .refused: self = .refused
+    case .undone: self = .undone
+    case .blocked: self = .blocked
+    case .cannotBeUndone: self = .cannotBeUndone
+    }
+  }
+}

@@ -2,9 +2,10 @@ import Checkers
 import LabKit
 import Localization
 import Runner
+import Workloads
 
 /// `SagaRules` for `lab explore`, with one order.
-private struct SagaMonitor: SafetyMonitor {
+private struct SagaMonitor: SafetyMonitor, Checker {
   private static let order: String = "o1"
   private static let start: PlannedRequest = PlannedRequest(
     SagaRequest.start(order: order), to: SagaClients.service, operation: 1)
@@ -37,18 +38,16 @@ private struct SagaMonitor: SafetyMonitor {
         isAccepted = isAccepted || reply == .started
         return
       }
-      try require(rules.check(reply, about: Self.order, isAccepted: isAccepted, earlier: outcome))
+      try blaming([SagaClients.service]) {
+        try rules.check(reply, about: Self.order, isAccepted: isAccepted, earlier: outcome).get()
+      }
       (isAsking, outcome) = (false, reply.isFinal ? reply : nil)
     }
   }
 
   /// A late message must not change an order whose end was reported.
-  func endEvent() throws { if outcome != nil { try require(rules.checkEnd(of: Self.order)) } }
-
-  private func require(_ verdict: Verdict) throws {
-    guard case .violated(var violation) = verdict else { return }
-    violation.nodes = [NodeID(SagaClients.service)]
-    throw violation
+  func endEvent() throws {
+    if outcome != nil { try blaming([SagaClients.service], rules.checkEnd(of: Self.order).get) }
   }
 }
 
