@@ -167,6 +167,16 @@ enum ServiceWords {
       : offsets.sorted { $0.key < $1.key }.map { "\($0.key): \($0.value)" }.joined(by: ", ")
   }
 
+  /// What a request asks for, as a verdict quotes it.
+  static func action(_ request: AccountRequest) -> Text {
+    switch request {
+    case .command(let command, let account, let id): "\(command.text) cents, account \(account), command \(id)"
+    case .balance(let account, let version): "get the balance of \(account) at version \(version) or later"
+    case .total: "get the total of all accounts"
+    case .rebuild: "rebuild"
+    }
+  }
+
   private static func words(_ request: AccountRequest) -> Text {
     switch request {
     case .command(let command, let account, let id): "\(command.text), account \(account), command \(id)"
