@@ -18,10 +18,11 @@ extension Stage {
     "3F.calm", "parcels stay in order per customer; some need retries", points: 1,
     bound: calmBound, program: "dispatch", clusterSizes: [1]
   ) { trial in
-    let clients = DispatchClients(trial, isCalm: true)
-    try trial.start()
+    let clients = DispatchClients(trial, isFaultFree: true)
+    clients.settleMilliseconds = DispatchBounds.calmMilliseconds
+    return clients
+  } script: { _, clients in
     try clients.work(milliseconds: 1_500)
-    try clients.closeInCalm(withinMilliseconds: DispatchBounds.calmMilliseconds)
   }
   .composed()
 
@@ -30,18 +31,19 @@ extension Stage {
     bound: "\(calmBound); at most \(DispatchBounds.mostAttempts) rejections per parcel",
     program: "dispatch", clusterSizes: [1]
   ) { trial in
-    let clients = DispatchClients(trial, isCalm: true)
-    clients.refusedPercent = 8
+    let clients = DispatchClients(trial, isFaultFree: true)
+    clients.poisonPercent = 8
     clients.rejectedPercent = 4
-    trial.reachSituation { record in
-      guard case .output(ServiceRun.log, let body) = record,
+    trial.reachSituation { event in
+      guard event.node == NodeID.log.number, case .output(let body) = event.kind,
         case .appended(_, Parcel.deadLetters)? = try? LogNews(wireBytes: body)
       else { return false }
       return true
     }
-    try trial.start()
+    clients.settleMilliseconds = DispatchBounds.calmMilliseconds
+    return clients
+  } script: { _, clients in
     try clients.work(milliseconds: 2_000)
-    try clients.closeInCalm(withinMilliseconds: DispatchBounds.calmMilliseconds)
   }
   .reaching("a parcel reaches the dead-letter queue")
   .composed()
@@ -51,36 +53,40 @@ extension Stage {
     points: 2,
     bound: calmBound, program: "dispatch", clusterSizes: [1]
   ) { trial in
-    let clients = DispatchClients(trial, isCalm: true)
+    let clients = DispatchClients(trial, isFaultFree: true)
     clients.auditsRedrives = true
-    clients.refusedPercent = 15
+    clients.poisonPercent = 15
     clients.rejectedPercent = 4
-    try trial.start()
+    clients.settleMilliseconds = DispatchBounds.calmMilliseconds
+    return clients
+  } script: { trial, clients in
     for _ in 0..<4 {
       try clients.work(milliseconds: trial.choices.next(in: 200...1_500))
-      clients.redrive()
+      clients.inspectBlockedCustomer()
     }
     try clients.work(milliseconds: 300)
-    try clients.closeInCalm(withinMilliseconds: DispatchBounds.calmMilliseconds)
+  } epilogue: { trial, clients in
     if clients.hasRedriven { trial.reachSituation() }
   }
   .reaching("an operator redrives parcels that are held back")
   .composed()
+
+  private static func restartsInFlood(_ trial: Trial) -> Int { Swarm(trial).setting("restarts", 0, or: 6) }
 
   private static let flood = Scenario(
     "3F.flood", "parcels arrive faster than the carrier can accept them", points: 2,
     bound: "at most \(DispatchBounds.mostInHand) parcels in flight", seeds: 70, program: "dispatch",
     clusterSizes: [1]
   ) { trial in
-    let restarts = Swarm(trial).setting("restarts", 0, or: 6)
-    let clients = DispatchClients(trial, isCalm: restarts == 0)
+    let clients = DispatchClients(trial, isFaultFree: restartsInFlood(trial) == 0)
     clients.rejectedPercent = 0
-    trial.reachSituation { record in
-      guard case .status(ServiceRun.log, let fields) = record else { return false }
+    trial.reachSituation { event in
+      guard event.node == NodeID.log.number, case .status(let fields) = event.kind else { return false }
       let lag = fields[1]
       return lag > DispatchBounds.mostInHand
     }
-    try trial.start()
+    return clients
+  } script: { trial, clients in
     try clients.work(milliseconds: 100)
     // A customer's parcel waits its turn for long, or for very long.
     if trial.choices.chance(partsPerMillion: 700_000) {
@@ -88,13 +94,12 @@ extension Stage {
     } else {
       clients.flood(parcels: 90, carrierMilliseconds: 60)
     }
-    for _ in 0..<restarts {
+    for _ in 0..<restartsInFlood(trial) {
       try clients.work(milliseconds: trial.choices.next(in: 50...300))
       trial.crash(DispatchClients.service)
-      try clients.run.raiseTheFallen()
+      try trial.endCrashes()
     }
     try clients.work(milliseconds: 2_000)
-    try clients.closeInCalm()
   }
   .reaching("the consumer lag exceeds the limit on parcels in flight")
   .composed()
@@ -108,30 +113,31 @@ extension Stage {
       """,
     program: "dispatch", clusterSizes: [1]
   ) { trial in
-    let clients = DispatchClients(trial, isCalm: false)
-    let (log, carrier, service) = (ServiceRun.log, DispatchClients.carrier, DispatchClients.service)
+    let clients = DispatchClients(trial, isFaultFree: false)
     let swarm = Swarm(trial)
-    clients.refusedPercent = swarm.rate("poison", 8, or: 30)
+    clients.poisonPercent = swarm.rate("poison", 8, or: 30)
     clients.rejectedPercent = swarm.rate("rejections", 10, or: 30)
     trial.cancelHandOver()
-    try trial.start()
+    return clients
+  } script: { trial, clients in
+    let swarm = Swarm(trial)
+    let service = DispatchClients.service
     if swarm.shapeHas("crash-loop") { try clients.restartAfterEachAttempt() }
     if swarm.hasLongOutage { try clients.crashBetweenWritesOfRejections() }
     if swarm.setting("flood", false, or: true) { clients.flood(parcels: 200, carrierMilliseconds: 20) }
-    try clients.endureFaults(rounds: 12)
-    // What it has written down and not committed comes again.
+    try clients.injectFaults(rounds: 12)
+    // What the service has persisted but not committed is delivered again.
     for _ in 0..<3 {
-      try clients.run.endFaults()
+      try trial.endFaults()
       try clients.work(milliseconds: 100)
-      clients.run.strikeAfterWrite(service, at: .persisted)
-      try clients.work(milliseconds: 200, untilServiceFalls: true)
+      trial.planCrashAfterFirstWrite(of: service, at: .persisted)
+      try clients.work(milliseconds: 200, untilCrashOf: [service])
     }
     if trial.isExtended, !swarm.hasLongOutage {
       // The nemesis has had no outage in this seed. It seldom picks the carrier, which never crashes.
-      clients.countsReceivedRejections = false
-      try clients.run.holdOutage(ofOneOf: [carrier, log]) { try clients.work(milliseconds: $0) }
+      clients.checker.countsReceivedRejections = false
+      try clients.holdOutage(ofOneOf: [DispatchClients.carrier, NodeID.log.number])
     }
-    try clients.closeInCalm()
   }
   .extended(oneIn: 6)
   .composed(oneIn: 3)

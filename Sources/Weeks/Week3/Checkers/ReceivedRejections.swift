@@ -1,5 +1,6 @@
 import Checkers
 import LabKit
+import Runner
 
 /// Checks the limit on rejections across crashes, by counting only those that the service has certainly handled.
 ///
@@ -33,7 +34,8 @@ struct ReceivedRejections {
     counted = counted.filter { $0.key.customer != customer }
   }
 
-  mutating func see(_ record: TraceRecord, at time: Int, service: Int) throws(Violation) {
+  mutating func see(_ event: TraceEvent, service: Int) throws(Violation) {
+    let time = event.microseconds
     while let (parcel, rejected) = pending.first, time - rejected > Self.settleMicroseconds {
       pending.removeFirst()
       counted[parcel, default: []].append(rejected)
@@ -49,7 +51,8 @@ struct ReceivedRejections {
         subjects: [Subject(.value, parcel.id), Subject(.key, parcel.customer)], nodes: [NodeID(service)],
         witnesses: times.map { .event(node: .carrier, microseconds: $0) })
     }
-    if case .crashed(service, _) = record { pending = [] }
-    if case .started(service, _) = record { (restartMicroseconds, rejectedSinceRestart) = (time, []) }
+    guard event.node == service else { return }
+    if case .crashed = event.kind { pending = [] }
+    if case .started = event.kind { (restartMicroseconds, rejectedSinceRestart) = (time, []) }
   }
 }

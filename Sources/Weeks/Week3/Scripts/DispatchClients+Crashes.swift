@@ -5,8 +5,8 @@ extension DispatchClients {
   /// Sends poison parcels, and restarts the service whenever it hands parcels over, so that the carrier's replies reach the
   /// next incarnation.
   func restartAfterEachAttempt() throws {
-    let usual = refusedPercent
-    (refusedPercent, countsReceivedRejections) = (40, true)
+    let usual = poisonPercent
+    (poisonPercent, checker.countsReceivedRejections) = (40, true)
     var nextMilliseconds = 0
     let watch = trial.watch(Watch(.sent, on: Self.service, peer: Self.carrier, maximumHits: 1_000)) {
       [unowned trial] hit, _ in
@@ -19,14 +19,14 @@ extension DispatchClients {
     }
     try work(milliseconds: 2_000)
     trial.unwatch(watch)
-    (refusedPercent, countsReceivedRejections) = (usual, false)
+    (poisonPercent, checker.countsReceivedRejections) = (usual, false)
   }
 
   /// Sends poison parcels, and restarts the service between the writes with which it handles a reply from the carrier.
   /// Giving up on a parcel is too rare for random crashes to hit.
   func crashBetweenWritesOfRejections() throws {
-    let usual = (refusedPercent, restMilliseconds)
-    (refusedPercent, restMilliseconds) = (30, 100...300)
+    let usual = (poisonPercent, restMilliseconds)
+    (poisonPercent, restMilliseconds) = (30, 100...300)
     let watch = trial.watch(Watch(.received, on: Self.service, peer: Self.carrier, maximumHits: 200)) {
       [unowned trial] hit, _ in
       let writes = hit.effects.indices.filter { if case .persist = hit.effects[$0] { true } else { false } }
@@ -37,6 +37,6 @@ extension DispatchClients {
     }
     try work(milliseconds: 3_000)
     trial.unwatch(watch)
-    (refusedPercent, restMilliseconds) = usual
+    (poisonPercent, restMilliseconds) = usual
   }
 }
