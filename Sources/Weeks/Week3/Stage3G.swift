@@ -23,12 +23,13 @@ extension Stage {
     "3G.calm", "orders pass between services; refusals trigger compensation", points: 1,
     bound: decisionBound, seeds: 40, program: "choreography", clusterSizes: [3]
   ) { trial in
-    let clients = ChoreographyClients(trial, isCalm: true)
-    clients.trouble = .init(refusedPercent: 40, mostTimesPutOff: 2)
+    let clients = ChoreographyClients(trial, isFaultFree: true)
+    clients.mix = .init(refusedPercent: 40, maxPostponements: 2)
     trial.reachSituation(atSagaEffect: .undone)
-    try trial.start()
+    clients.settleMilliseconds = ChoreographyBounds.decisionMilliseconds
+    return clients
+  } script: { _, clients in
     try clients.work(milliseconds: 1_500)
-    try clients.closeInCalm(withinMilliseconds: ChoreographyBounds.decisionMilliseconds)
   }
   .reaching("a finished step is compensated")
 
@@ -41,13 +42,14 @@ extension Stage {
       """,
     seeds: 40, program: "choreography", clusterSizes: [3]
   ) { trial in
-    let clients = ChoreographyClients(trial, isCalm: true)
-    clients.trouble = .init(
-      refusedPercent: 10, slowPercent: 60, cancelledPercent: 50, mostTimesPutOff: 1, repeatsPercent: 20)
+    let clients = ChoreographyClients(trial, isFaultFree: true)
+    clients.mix = .init(
+      refusedPercent: 10, slowPercent: 60, cancelledPercent: 50, maxPostponements: 1, repeatsPercent: 20)
     trial.reachSituation(atSagaEffect: .blocked)
-    try trial.start()
+    clients.settleMilliseconds = ChoreographyBounds.decisionMilliseconds
+    return clients
+  } script: { _, clients in
     try clients.work(milliseconds: 2_000)
-    try clients.closeInCalm(withinMilliseconds: ChoreographyBounds.decisionMilliseconds)
   }
   .reaching("a compensation blocks a step that is not done yet")
   .composed()
@@ -56,23 +58,21 @@ extension Stage {
     "3G.between", "services crash between any two effects while users cancel", points: 1,
     bound: settleBound, seeds: 80, program: "choreography", clusterSizes: [3]
   ) { trial in
-    let clients = ChoreographyClients(trial, isCalm: false)
-    clients.trouble = .init(
-      refusedPercent: 20, slowPercent: 20, cancelledPercent: 10, mostTimesPutOff: 1, repeatsPercent: 10)
+    let clients = ChoreographyClients(trial, isFaultFree: false)
+    clients.mix = .init(
+      refusedPercent: 20, slowPercent: 20, cancelledPercent: 10, maxPostponements: 1, repeatsPercent: 10)
     trial.reachSituationAtCrashInHandler()
-    try trial.start()
+    return clients
+  } script: { trial, clients in
     for _ in 0..<8 {
-      clients.strikeSomeService()
-      try clients.work(milliseconds: trial.choices.next(in: 50...600), untilServiceFalls: true)
-      // Whoever comes back finds two events that say the opposite, and reads them in any order.
-      clients.losePatience()
+      clients.planCrashOfService()
+      try clients.work(milliseconds: trial.choices.next(in: 50...600), untilCrashOf: Array(ChoreographyClients.services))
+      // The restarted service finds two contrary events, and may read them in either order.
+      clients.cancelSomeOrders()
       try clients.work(milliseconds: trial.choices.next(in: 0...400))
-      try clients.run.raiseTheFallen()
+      try trial.endCrashes()
     }
-    try clients.run.holdOutage(ofOneOf: [ServiceRun.log, SagaStep.shipping.participant.number]) {
-      try clients.work(milliseconds: $0)
-    }
-    try clients.closeInCalm()
+    try clients.holdOutage(ofOneOf: [NodeID.log.number, SagaStep.shipping.participant.number])
   }
   .reaching("a node crashes between two effects of a handler")
   .extended(oneIn: 20)
@@ -80,18 +80,16 @@ extension Stage {
 
   private static let chaos = Scenario(
     "3G.chaos", "all faults combined", points: 1, bound: settleBound, seeds: 30, program: "choreography",
-    clusterSizes: [3]
+    clusterSizes: [3], faultRounds: 12
   ) { trial in
-    let clients = ChoreographyClients(trial, isCalm: false)
+    let clients = ChoreographyClients(trial, isFaultFree: false)
     let swarm = Swarm(trial)
-    clients.trouble = .init(
+    clients.mix = .init(
       refusedPercent: swarm.rate("refusals", 20, or: 70), slowPercent: swarm.rate("slow-steps", 20, or: 70),
       cancelledPercent: swarm.rate("cancellations", 30, or: 90),
-      mostTimesPutOff: swarm.setting("retries", 2, or: 0),
+      maxPostponements: swarm.setting("retries", 2, or: 0),
       repeatsPercent: swarm.rate("redelivery", 10, or: 50))
-    try trial.start()
-    try clients.endureFaults(rounds: 12)
-    try clients.closeInCalm()
+    return clients
   }
   .extended(oneIn: 6)
   .composed(oneIn: 3)

@@ -2,9 +2,6 @@ import LabKit
 import Runner
 
 extension Trial {
-  /// So many rounds of faults follow a script that has handed over.
-  static let roundsAfterHandOver: Int = 6
-
   /// The oldest, the newest and some random items, `count` of each. Reading back every item would double a run's cost.
   func sample<Item>(_ items: [Item], each count: Int) -> [Item] {
     guard items.count > 3 * count else { return items }
