@@ -43,28 +43,19 @@ extension Stage {
       },
       cafe("0C.crash", "the server crashes while it processes an order") { run in
         for item in ["tea", "tea", "cake"] {
-          run.planCrash()
+          run.trial.planCrash(of: CafeRun.server)
           try run.ask(.order(item))
-          try run.restartServer()
+          try run.trial.endCrashes()
         }
       },
-      cafe("0C.chaos", "crashes, and lost, duplicated or late messages") { run in
-        let nemesis = Nemesis(
-          Swarm(run.trial),
-          FaultTargets(crashable: [CafeRun.server], connected: [CafeRun.server, CafeRun.client]))
-        try nemesis.run(rounds: 6, milliseconds: 20...400) { milliseconds in
-          try run.ask(.order(run.trial.choices.element(of: ["tea", "cake"])), waiting: milliseconds)
-        }
-      },
+      cafe("0C.chaos", "crashes, and lost, duplicated or late messages", faultRounds: 6),
     ], exploration: .exactlyOnce)
 
-  private static func cafe(_ id: String, _ title: Text, body: @escaping @Sendable (CafeRun) throws -> Void)
-    -> Scenario
-  {
-    Scenario(id, title, points: 1, program: "cafe", clusterSizes: [1], spareNodes: 1) { trial in
-      let run = try CafeRun(trial)
-      try body(run)
-      try run.finish()
-    }
+  private static func cafe(
+    _ id: String, _ title: Text, faultRounds: Int = 0, script: @escaping @Sendable (CafeRun) throws -> Void = { _ in }
+  ) -> Scenario {
+    Scenario(
+      id, title, points: 1, program: "cafe", clusterSizes: [1], spareNodes: 1, faultRounds: faultRounds,
+      workload: CafeRun.init, script: { try script($1) })
   }
 }
