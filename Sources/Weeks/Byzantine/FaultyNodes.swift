@@ -11,13 +11,16 @@ struct FaultyNodes<Request: WireValue, Message: NodeMessage> {
   /// The members that run the student's code.
   let correct: [NodeID]
 
-  /// Starts all nodes, and takes some of the members over.
-  init(_ trial: Trial, faulty: [Int]) throws {
+  init(_ trial: Trial, faulty: [Int]) {
     self.trial = trial
     self.faulty = faulty.sorted().map { NodeID($0) }
     correct = (1...trial.firstMembers).filter { !faulty.contains($0) }.map { NodeID($0) }
+  }
+
+  /// Starts all nodes, and takes the faulty ones over.
+  func start() throws {
     try trial.start()
-    for node in faulty.sorted() { _ = trial.request(Command.corrupt, to: node, isStep: false) }
+    for node in faulty { trial.send(Command.corrupt, to: node.number) }
     try trial.pass(milliseconds: 1)
   }
 
@@ -28,9 +31,7 @@ struct FaultyNodes<Request: WireValue, Message: NodeMessage> {
   {
     guard !receivers.isEmpty, trial.takes(.fault) else { return false }
     trial.note(operation: "faulty-" + message.kind)
-    _ = trial.request(
-      Command.send(message, to: receivers), to: sender.number, afterMicroseconds: 1_000 * delay, isStep: false
-    )
+    trial.send(Command.send(message, to: receivers), to: sender.number, afterMicroseconds: 1_000 * delay)
     return true
   }
 
@@ -38,7 +39,7 @@ struct FaultyNodes<Request: WireValue, Message: NodeMessage> {
   func ask(_ request: Request, at node: NodeID) -> Int? {
     guard trial.takes(.request) else { return nil }
     trial.note(operation: "request")
-    return trial.request(Command.client(request), to: node.number, client: node.number, isStep: false)
+    return trial.send(Command.client(request), to: node.number, client: node.number).number
   }
 
   /// Delays, reorders and duplicates messages, but loses none.

@@ -3,52 +3,47 @@ import LabKit
 import Runner
 import Workloads
 
-/// Broadcasts by correct and faulty origins, with the checks on what the correct nodes deliver.
-final class BroadcastRun {
+/// Broadcasts by correct and faulty origins.
+final class BroadcastRun: Workload {
   let nodes: FaultyNodes<BroadcastValue, BroadcastMessage>
-  private var trial: Trial { nodes.trial }
+  private let requiresTotality: Bool
   private var rules: BroadcastRules
   /// How many broadcasts each origin has started.
   private var counts: [NodeID: Int] = [:]
 
-  init(_ trial: Trial, liars: Int) throws {
-    nodes = try FaultyNodes(trial, faulty: trial.randomMembers(liars))
+  init(_ trial: Trial, liars: Int, requiresTotality: Bool) {
+    nodes = FaultyNodes(trial, faulty: trial.randomMembers(liars))
     rules = BroadcastRules(faulty: nodes.faulty)
-    trial.observe(.outcomes) { [unowned self] event in
-      try rules.observe(event)
-      if let origin = rules.delivered.last?.what.id.origin, nodes.faulty.contains(origin) {
-        self.trial.reachSituation()
-      }
-    }
+    self.requiresTotality = requiresTotality
+    trial.cancelHandOver()
   }
 
-  /// Starts some broadcasts, one after the other, then lets the network become fast and waits for all deliveries.
-  func run(broadcasts: Int, lies: [BroadcastLie], hasSlowNode: Bool, requiresTotality: Bool) throws {
+  var trial: Trial { nodes.trial }
+
+  var invariants: [Invariant] { [Invariant(.outcomes, observe)] }
+
+  func start() throws { try nodes.start() }
+
+  /// Starts some broadcasts, one after the other.
+  func run(broadcasts: Int, lies: [BroadcastLie], hasSlowNode: Bool) throws {
     if hasSlowNode {
       try SlowNode(trial, among: nodes.correct).slowDown(rounds: broadcasts) { try start($0, lies: lies) }
     } else {
       for index in 0..<broadcasts { try start(index, lies: lies) }
     }
-    trial.setAllLinks(LinkProfile())
-    try trial.always {
-      try trial.advance(milliseconds: 1_000 * ByzantineBounds.deliverySeconds)
-      for request in rules.requested {
-        guard let node = missing(request.id) else { continue }
-        throw Violation(
-          .validity,
-          seen:
-            "\(request.id.origin) is correct and broadcast \(request.id), but \(node) has not delivered it after \(ByzantineBounds.deliverySeconds) s.",
-          subjects: [Subject(.request, request.id)], at: [node, request.id.origin])
-      }
-      for (first, what) in rules.delivered.map({ ($0.node, $0.what) }) where requiresTotality {
-        guard let node = missing(what.id) else { continue }
-        throw Violation(
-          .totality,
-          seen:
-            "n\(first) delivered \(what.id), but \(node) has not delivered it after \(ByzantineBounds.deliverySeconds) s.",
-          subjects: [Subject(.request, what.id)], at: [node, NodeID(first)])
-      }
-    }
+  }
+
+  func endFaults() { trial.setAllLinks(LinkProfile()) }
+
+  func requireGoals() throws {
+    try trial.advance(milliseconds: 1_000 * ByzantineBounds.deliverySeconds)
+    try rules.requireValidity(among: nodes.correct)
+    if requiresTotality { try rules.requireTotality(among: nodes.correct) }
+  }
+
+  private func observe(_ event: TraceEvent) throws {
+    try rules.observe(event)
+    if let origin = rules.delivered.last?.what.id.origin, nodes.faulty.contains(origin) { trial.reachSituation() }
   }
 
   private func start(_ index: Int, lies: [BroadcastLie]) throws {
@@ -77,9 +72,5 @@ final class BroadcastRun {
       }
     }
     try trial.advance(milliseconds: trial.choices.next(in: 1...60))
-  }
-
-  private func missing(_ id: BroadcastID) -> NodeID? {
-    nodes.correct.first { node in !rules.delivered.contains { $0.node == node.number && $0.what.id == id } }
   }
 }

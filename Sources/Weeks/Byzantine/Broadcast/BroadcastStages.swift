@@ -46,12 +46,13 @@ extension Stage {
     return Scenario(
       id, title, points: points, seeds: seeds, program: isReliable ? "reliable" : "echo", clusterSizes: sizes
     ) { trial in
-      let run = try BroadcastRun(trial, liars: liars ?? trial.maxFaulty)
+      BroadcastRun(trial, liars: liars ?? trial.maxFaulty, requiresTotality: isReliable)
+    } script: { trial, run in
       if isSlow { run.nodes.slowDown(Swarm(trial)) }
       try run.run(
         broadcasts: Swarm(trial).shape("broadcasts", 5, or: 5, 12),
         lies: isSlow ? Swarm(trial).subset("lies", of: lies) : lies,
-        hasSlowNode: isSlow && trial.isExtended, requiresTotality: isReliable)
+        hasSlowNode: isSlow && trial.isExtended)
     }
   }
 }

@@ -3,8 +3,13 @@ import LabKit
 import Runner
 import Workloads
 
+/// A stage of PBFT, which decides the checkers of a run.
+enum PBFTStage {
+  case normalCase, viewChange
+}
+
 /// A run of PBFT: two clients with a few requests each, the adversary, and the checkers.
-final class PBFTRun {
+final class PBFTRun: Workload {
   static let program: String = "pbft"
   static let clientCount: Int = 2
   /// How long the network may be slow.
@@ -27,9 +32,13 @@ final class PBFTRun {
   /// Whether the network has been fast since the start. A script that delays messages clears it.
   var isNetworkFast: Bool = true
   var situation: PBFTSituation?
+  /// What the scenario does before the network becomes fast. By default the clients and the adversary just work.
+  var script: (PBFTRun) throws -> Void = { try $0.serve(milliseconds: faultMilliseconds) }
   let adversary: Adversary
   private(set) var messages: MessageChecker
   private(set) var executions: ExecutionChecker = ExecutionChecker()
+  /// Whether the network is slow as soon as the nodes have started.
+  var startsSlow: Bool = false
   private var runAhead: RunAheadChecker
   private var stableView: StableViewChecker
   private let stage: PBFTStage
@@ -40,15 +49,15 @@ final class PBFTRun {
   /// The receivers of the messages that the current handler has sent.
   private var receivers: Set<Int> = []
   private var nextDistractionMilliseconds: Int = Adversary.distractionMilliseconds
-  private var trial: Trial { nodes.trial }
+  var trial: Trial { nodes.trial }
   private var diagnosis: StallDiagnosis { StallDiagnosis(messages, executions, correct: nodes.correct) }
 
   init(
     _ trial: Trial, _ stage: PBFTStage, faulty: [Int], tricks: some Sequence<Adversary.Trick>,
-    workload: PBFTWorkload? = nil
-  ) throws {
+    workload: PBFTWorkload? = nil, handsOver: Bool = false
+  ) {
     let workload = workload ?? .drawn(trial)
-    nodes = try FaultyNodes(trial, faulty: faulty)
+    nodes = FaultyNodes(trial, faulty: faulty)
     adversary = Adversary(
       nodes, tricks: Set(tricks), shape: AdversaryShape(trial, requestCount: workload.requestCount))
     messages = MessageChecker(adversary.group)
@@ -61,9 +70,17 @@ final class PBFTRun {
       messages.note($0, from: $1, to: $2)
       runAhead.note($0, fromFaulty: $1)
     }
+    if !handsOver { trial.cancelHandOver() }
+  }
+
+  var invariants: [Invariant] {
     // Only the check of a later stable view needs the receivers of a request.
-    trial.observesOnlyNews = stage == .normalCase || stableView.view == 0
-    trial.observe = { [unowned self] time, record in try observe(record, atMicroseconds: time) }
+    [Invariant(stage == .normalCase || stableView.view == 0 ? .outcomes : .everything, observe)]
+  }
+
+  func start() throws {
+    try nodes.start()
+    if startsSlow { slowDown(Swarm(trial)) }
   }
 
   /// Whether a correct replica has sent a prepare.
@@ -75,36 +92,36 @@ final class PBFTRun {
     nodes.slowDown(swarm)
   }
 
-  func addRequestPerClient() { for index in clients.indices { clients[index].pauses.append(0) } }
-
-  func workAndFinish() throws {
-    try work(milliseconds: Self.faultMilliseconds)
-    try finish()
+  /// Continues from a script's view changes and certificates with stage BD's swarm.
+  func continueScript() throws {
+    let swarm = Swarm(trial)
+    adversary.tricks.formUnion(swarm.subset("tricks", of: Adversary.Trick.allCases))
+    for index in clients.indices { clients[index].pauses.append(0) }
+    slowDown(swarm)
+    try serve(milliseconds: Self.faultMilliseconds)
   }
 
   /// Lets the clients and the adversary work for a time, or until the clients have all their results or `stop` holds.
-  func work(milliseconds: Int, stop: () -> Bool = { false }) throws {
+  func serve(milliseconds: Int, stop: () -> Bool = { false }) throws {
     try work(until: trial.nowMilliseconds + trial.working(milliseconds), stop: stop)
   }
 
-  /// Makes the network fast, and requires that the clients get all their results.
-  func finish() throws {
-    try trial.handOverIfPlanned()
+  /// Makes the network fast, and ends the clients' pauses.
+  func endFaults() {
     trial.setAllLinks(LinkProfile())
     for index in clients.indices { clients[index].pauses = clients[index].pauses.map { _ in 0 } }
-    try trial.always {
-      try awaitResults()
-      if let client = clients.first(where: { $0.pending != nil }), let amount = client.pending?.amount {
-        throw diagnosis.violation(
-          client: client.id, amount: amount, isDistracted: adversary.distracts)
-      }
-      adversary.replayToIdleReplicas()
-      // Slower replicas are checked too, and so is a timer that should have stopped.
-      try trial.advance(milliseconds: 2 * ByzantineBounds.timeoutMilliseconds.upperBound)
-      if isNetworkFast, stableView.view == 0 {
-        try executions.checkAllExecuted(by: nodes.correct)
-      }
+  }
+
+  /// The clients must get all their results.
+  func requireGoals() throws {
+    try awaitResults()
+    if let client = clients.first(where: { $0.pending != nil }), let amount = client.pending?.amount {
+      throw diagnosis.violation(client: client.id, amount: amount, isDistracted: adversary.distracts)
     }
+    adversary.replayToIdleReplicas()
+    // Slower replicas are checked too, and so is a timer that should have stopped.
+    try trial.advance(milliseconds: 2 * ByzantineBounds.timeoutMilliseconds.upperBound)
+    if isNetworkFast, stableView.view == 0 { try executions.checkAllExecuted(by: nodes.correct) }
   }
 
   private var isClientWaiting: Bool { clients.contains { $0.pending != nil } }
@@ -159,10 +176,12 @@ final class PBFTRun {
     return nextDistractionMilliseconds
   }
 
-  private func observe(_ record: TraceRecord, atMicroseconds time: Int) throws {
-    if record.isEvent { receivers.removeAll(keepingCapacity: true) }
-    if case .sent(let receiver, _, _) = record { receivers.insert(receiver) }
-    if case .replied(_, _, let request, true, let body) = record,
+  private func observe(_ event: TraceEvent) throws {
+    let time = event.microseconds
+    let kind = event.kind
+    if event.endsHandler { receivers.removeAll(keepingCapacity: true) }
+    if case .sent(let message, _) = kind { receivers.insert(message.to) }
+    if case .replied(let request, let body) = kind,
       let index = clients.firstIndex(where: { $0.pending?.request == request }),
       let amount = clients[index].pending?.amount
     {
@@ -172,8 +191,8 @@ final class PBFTRun {
       clients[index].pending = nil
       clients[index].lastResultMilliseconds = time / 1_000
     }
-    guard case .output(let number, let body) = record else { return }
-    let node = NodeID(number)
+    guard case .output(let body) = kind else { return }
+    let node = NodeID(event.node)
     switch try Observation<PBFTExecution, PBFTMessage>(wireBytes: body) {
     case .output(let execution):
       try messages.check(execution, by: node)

@@ -11,16 +11,17 @@ struct PrimaryRotation {
   private let run: PBFTRun
   private var group: ReplicaGroup { run.messages.group }
 
-  init(_ trial: Trial) throws {
-    self.trial = trial
-    run = try PBFTRun(trial, .viewChange, faulty: [Self.clusterSize], tricks: [], workload: .singleRequest)
+  /// A run with this script.
+  static func run(_ trial: Trial) -> PBFTRun {
+    let run = PBFTRun(trial, .viewChange, faulty: [clusterSize], tricks: [], workload: .singleRequest, handsOver: true)
     run.isNetworkFast = false
-    run.allowHandOver()
     run.situation = .primaryProposesAgain
+    run.script = { try PrimaryRotation(trial: trial, run: $0).play() }
+    return run
   }
 
-  /// Runs the script as far as the replicas follow it, and then requires the client's result.
-  func play() throws {
+  /// Runs the script as far as the replicas follow it.
+  private func play() throws {
     var random = trial.stream(for: "rotation")
     // If the timers fire at different times, some replicas join a view change without doubling their timeout.
     for replica in run.nodes.correct {
@@ -34,7 +35,6 @@ struct PrimaryRotation {
       if view == 0 { inboundDelay = min(ByzantineBounds.maxDelayMilliseconds, trial.nowMilliseconds * 3 / 2) }
       run.adversary.ask(forView: view + 1)
     }
-    try run.finish()
   }
 
   /// A primary that learns late of its view has less of the backups' deadline left.
@@ -45,12 +45,12 @@ struct PrimaryRotation {
     trial.delay(
       correct.filter { $0 != primary }.map { (primary, $0) },
       milliseconds: ByzantineBounds.maxDelayMilliseconds)
-    try run.work(milliseconds: limit) {
+    try run.serve(milliseconds: limit) {
       hasReached(view + 1) || run.messages.proposed.contains { $0.view == view }
     }
     trial.setAllLinks(LinkProfile())
     trial.delay(correct.filter { $0 != next }.map { ($0, next) }, milliseconds: inboundDelay)
-    try run.work(milliseconds: limit) { hasReached(view + 1) }
+    try run.serve(milliseconds: limit) { hasReached(view + 1) }
   }
 
   private func hasReached(_ view: Int) -> Bool { run.messages.requestedViews.values.contains { $0 >= view } }

@@ -2,7 +2,7 @@ import Checkers
 import LabKit
 import Runner
 
-/// Integrity and agreement: the safety rules of a broadcast.
+/// The rules of a broadcast: integrity, agreement, validity and totality.
 struct BroadcastRules: Hashable, Sendable {
   struct Delivery: Hashable, Sendable {
     let node: Int
@@ -20,6 +20,34 @@ struct BroadcastRules: Hashable, Sendable {
       case .output(let what) = try Observation<BroadcastValue, BroadcastMessage>(wireBytes: body)
     else { return }
     try check(what, at: event.node)
+  }
+
+  /// Requires the correct nodes to have delivered what correct origins have broadcast.
+  func requireValidity(among correct: [NodeID]) throws {
+    for request in requested {
+      guard let node = correct.first(where: { !hasDelivered($0, request.id) }) else { continue }
+      throw Violation(
+        .validity,
+        seen:
+          "\(request.id.origin) is correct and broadcast \(request.id), but \(node) has not delivered it after \(ByzantineBounds.deliverySeconds) s.",
+        subjects: [Subject(.request, request.id)], at: [node, request.id.origin])
+    }
+  }
+
+  /// Requires the correct nodes to have delivered what any of them has.
+  func requireTotality(among correct: [NodeID]) throws {
+    for delivery in delivered {
+      let id = delivery.what.id
+      guard let node = correct.first(where: { !hasDelivered($0, id) }) else { continue }
+      throw Violation(
+        .totality,
+        seen: "n\(delivery.node) delivered \(id), but \(node) has not delivered it after \(ByzantineBounds.deliverySeconds) s.",
+        subjects: [Subject(.request, id)], at: [node, NodeID(delivery.node)])
+    }
+  }
+
+  private func hasDelivered(_ node: NodeID, _ id: BroadcastID) -> Bool {
+    delivered.contains { $0.node == node.number && $0.what.id == id }
   }
 
   private mutating func check(_ what: BroadcastValue, at node: Int) throws {
