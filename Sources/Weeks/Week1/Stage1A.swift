@@ -14,31 +14,20 @@ extension Stage {
   private static let elect = Scenario(
     "1A.elect", "a cluster elects one leader and keeps it", points: 3,
     bound: "the same leader for at least \(RaftBounds.stableSeconds) s", program: "raft",
-    clusterSizes: [3, 4, 5, 7]
-  ) { trial in
-    let cluster = RaftCluster(trial, in: .leaderElection)
-    trial.boot(trial.nodes)
+    clusterSizes: [3, 4, 5, 7], recovers: false,
+    workload: { RaftCluster($0, in: .leaderElection) }
+  ) { trial, cluster in
     let leader = try cluster.awaitLeader()
     let term = cluster.term(leader)
     try trial.advance(milliseconds: RaftBounds.stableSeconds * 1_000)
-    guard cluster.isLeader(leader), cluster.term(leader) == term else {
-      throw Violation(
-        .healthyLeaderStaysLeader,
-        seen:
-          """
-          n\(leader) lost its leadership of term \(term) during \(RaftBounds.stableSeconds) s without \
-          faults. Nodes: \(cluster.describe(Array(trial.nodes)))
-          """,
-        nodes: [NodeID(leader)])
-    }
+try cluster.checker.requireStillLeader(leader, term: term)
   }
 
   private static let reelect = Scenario(
     "1A.reelect", "re-election after the leader crashes or is isolated", points: 3, program: "raft",
-    clusterSizes: [3, 4, 5, 7]
-  ) { trial in
-    let cluster = RaftCluster(trial, in: .leaderElection)
-    trial.boot(trial.nodes)
+    clusterSizes: [3, 4, 5, 7], faultRounds: 15,
+    workload: { RaftCluster($0, in: .leaderElection) }
+  ) { trial, cluster in
     for _ in 0..<3 {
       let old = try cluster.awaitLeader()
       let oldTerm = cluster.term(old)
@@ -46,22 +35,11 @@ extension Stage {
       if crashes { trial.crash(old) } else { trial.isolate([old]) }
       let others = trial.nodes.filter { $0 != old }
       try trial.advance(milliseconds: 1)
-      let new = try cluster.awaitNewLeader(among: others, after: oldTerm)
+      let new = try cluster.checker.awaitNewLeader(among: others, after: oldTerm)
       try trial.advance(milliseconds: trial.choices.next(in: 0...1_000))
       if crashes { trial.boot(old) } else { trial.heal() }
       try cluster.awaitLeader()
-      guard !(cluster.isLeader(old) && cluster.term(old) == oldTerm) else {
-        throw Violation(
-          .oldLeaderStepsDown,
-          seen:
-            "n\(old) is still leader of term \(oldTerm), although it can reach n\(new), which has a higher term.",
-          nodes: [NodeID(old), NodeID(new)])
-      }
-    }
-    try cluster.endureFaults(rounds: 15)
-    try trial.always {
-      try cluster.endFaults()
-      try cluster.awaitLeader()
+try cluster.checker.requireStepDown(of: old, from: oldTerm, reaching: new)
     }
   }
   .extended(oneIn: 6, clusterSizes: [3, 4, 5, 6])
@@ -69,30 +47,21 @@ extension Stage {
   private static let majority = Scenario(
     "1A.majority", "no node becomes leader without a majority", points: 2,
     bound: "no leader in a minority partition",
-    program: "raft", clusterSizes: [3, 4, 5, 7]
-  ) { trial in
-    let cluster = RaftCluster(trial, in: .leaderElection)
+    program: "raft", clusterSizes: [3, 4, 5, 7], recovers: false,
+    workload: { RaftCluster($0, in: .leaderElection, startsNodes: false) }
+  ) { trial, cluster in
     if trial.isExtended {
       try cluster.deliverVotesInLaterTerm()
       return try cluster.electAfterLongQuorumLoss()
     }
     let minority = Array(trial.choices.shuffled(Array(trial.nodes)).prefix(trial.nodeCount / 2))
     let rest = trial.nodes.filter { !minority.contains($0) }
-    // From the start on the groups cannot hear each other; half of an even number is no majority either.
+    // The partition is there from the start. Half of an even number is not a majority either.
     trial.partition([minority, rest])
     trial.boot(trial.nodes)
     if rest.count >= trial.majority { try cluster.awaitLeader(among: rest) }
     try trial.advance(milliseconds: 4_000)
-    for node in minority where cluster.isLeader(node) {
-      throw Violation(
-        .leaderWithoutMajority,
-        seen:
-          """
-          n\(node) is leader of term \(cluster.term(node)), but it could reach only \(minority.count) of \
-          \(trial.nodeCount) nodes.
-          """,
-        nodes: [NodeID(node)])
-    }
+try cluster.checker.requireNoLeader(in: minority)
     trial.heal()
     try cluster.awaitLeader()
   }
@@ -101,10 +70,9 @@ extension Stage {
 
   private static let seven = Scenario(
     "1A.seven", "three of seven nodes are repeatedly isolated", points: 2, program: "raft",
-    clusterSizes: [7]
-  ) { trial in
-    let cluster = RaftCluster(trial, in: .leaderElection)
-    trial.boot(trial.nodes)
+    clusterSizes: [7], recovers: false,
+    workload: { RaftCluster($0, in: .leaderElection) }
+  ) { trial, cluster in
     try cluster.awaitLeader()
     for _ in 0..<6 {
       let cut = Array(trial.choices.shuffled(Array(trial.nodes)).prefix(3))
@@ -117,14 +85,14 @@ extension Stage {
   }
 
   private static let tie = Scenario(
-    "1A.tie", "split votes are resolved", points: 2, program: "raft", clusterSizes: [3, 4, 5]
-  ) { trial in
-    let cluster = RaftCluster(trial, in: .leaderElection)
-    cluster.claimChanged = { [unowned cluster, unowned trial] node, _, _ in
+    "1A.tie", "split votes are resolved", points: 2, program: "raft", clusterSizes: [3, 4, 5], recovers: false,
+    workload: { RaftCluster($0, in: .leaderElection, startsNodes: false) }
+  ) { trial, cluster in
+    cluster.checker.statusChanged = { [unowned cluster, unowned trial] node, _, _ in
       let candidates = trial.nodes.count { cluster.isCandidate($0) && cluster.term($0) == cluster.term(node) }
       if candidates > 1 { trial.reachSituation() }
     }
-    // Equal delays, one instant: nodes that wait a fixed time stand for ever at the same moment.
+    // With equal delays and one start, nodes with a fixed timeout always campaign together.
     trial.setAllLinks(LinkProfile(delayMicroseconds: 5_000...5_000))
     trial.boot(trial.nodes)
     try cluster.awaitLeader()
@@ -135,10 +103,9 @@ extension Stage {
 
   private static let heard = Scenario(
     "1A.heard", "a leader learns of a higher term from a reply", points: 1, program: "raft",
-    clusterSizes: [3, 4, 5]
-  ) { trial in
-    let cluster = RaftCluster(trial, in: .leaderElection)
-    trial.boot(trial.nodes)
+    clusterSizes: [3, 4, 5], recovers: false,
+    workload: { RaftCluster($0, in: .leaderElection) }
+  ) { trial, cluster in
     let leader = try cluster.awaitLeader()
     let away = trial.choices.element(of: trial.nodes.filter { $0 != leader })
     trial.isolate([away])
@@ -153,7 +120,7 @@ extension Stage {
       return
     }
     trial.reachSituation()
-    // Then its clock all but stops: it will not ask for votes, and only its answers tell of its term.
+    // Its clock almost stops, so it asks for no votes, and only its replies show its term.
     cluster.setClocks(of: [away], driftPartsPerMillion: -999_000)
     trial.heal()
     try cluster.awaitLeader()
@@ -166,32 +133,14 @@ extension Stage {
   private static let idle = Scenario(
     "1A.idle", "few messages and no new terms when idle", points: 2,
     bound: "\(idleMessages.lowerBound) to \(idleMessages.upperBound) messages per second", program: "raft",
-    clusterSizes: [3]
-  ) { trial in
-    let cluster = RaftCluster(trial, in: .leaderElection)
-    trial.boot(trial.nodes)
+    clusterSizes: [3], recovers: false,
+    workload: { RaftCluster($0, in: .leaderElection) }
+  ) { trial, cluster in
     let leader = try cluster.awaitLeader()
     let before = trial.messagesSent.values.reduce(0, +)
     let term = cluster.term(leader)
     try trial.advance(milliseconds: 10_000)
     let perSecond = (trial.messagesSent.values.reduce(0, +) - before) / 10
-    guard cluster.term(leader) == term else {
-      throw Violation(
-        .healthyLeaderStaysLeader,
-        seen: "The term increased from \(term) to \(cluster.term(leader)) during 10 s without faults.",
-        nodes: [NodeID(leader)])
-    }
-    try trial.measure(
-      "messages per second on three idle nodes", perSecond, .atMost(idleMessages.upperBound),
-      requirement: .messageBudget)
-    guard perSecond >= idleMessages.lowerBound else {
-      throw Violation(
-        .heartbeats,
-        seen: """
-          The nodes sent only \(perSecond) messages per second. A leader must send a heartbeat at least \
-          every 150 ms.
-          """,
-        nodes: [NodeID(leader)])
-    }
+try cluster.checker.requireIdleLeader(leader, term: term, messagesPerSecond: perSecond)
   }
 }

@@ -14,10 +14,9 @@ extension Stage {
 
   private static let agree = Scenario(
     "1B.agree", "all nodes apply the proposed commands in the same order", points: 3, program: "raft",
-    clusterSizes: [3, 4, 5, 7]
-  ) { trial in
-    let cluster = RaftCluster(trial, in: .logReplication)
-    trial.boot(trial.nodes)
+    clusterSizes: [3, 4, 5, 7], recovers: false,
+    workload: { RaftCluster($0, in: .logReplication) }
+  ) { _, cluster in
     try cluster.awaitLeader()
     try cluster.agree(on: 10)
     try cluster.requireAnswers()
@@ -25,11 +24,12 @@ extension Stage {
 
   private static let followers = Scenario(
     "1B.followers", "followers are isolated and then reconnect", points: 3, program: "raft",
-    clusterSizes: [3, 5, 7]
+    clusterSizes: [3, 5, 7], recovers: false
   ) { trial in
     let cluster = RaftCluster(trial, in: .logReplication)
     cluster.checksResending = true
-    trial.boot(trial.nodes)
+    return cluster
+  } script: { trial, cluster in
     try cluster.awaitLeader()
     for _ in 0..<3 {
       let leader = try cluster.awaitLeader()
@@ -44,11 +44,12 @@ extension Stage {
 
   private static let leaders = Scenario(
     "1B.leaders", "leaders are isolated, one after another", points: 3, program: "raft",
-    clusterSizes: [3, 5, 7]
+    clusterSizes: [3, 5, 7], recovers: false
   ) { trial in
     let cluster = RaftCluster(trial, in: .logReplication)
     cluster.checksResending = true
-    trial.boot(trial.nodes)
+    return cluster
+  } script: { trial, cluster in
     for _ in 0..<3 {
       if trial.isExtended {
         try cluster.rejoinAfterTwoElections()
@@ -57,7 +58,7 @@ extension Stage {
       let leader = try cluster.awaitLeader()
       try cluster.agree(on: 2)
       trial.isolate([leader])
-      // What the lost leader takes in now must never be applied.
+      // What the isolated leader appends now must never be applied.
       for _ in 0..<3 { cluster.propose(to: leader) }
       try cluster.agree(on: 2, among: trial.nodes.filter { $0 != leader })
       trial.heal()
@@ -70,10 +71,9 @@ extension Stage {
   private static let minority = Scenario(
     "1B.minority", "a leader without a majority commits nothing", points: 3,
     bound: "no commit in a minority partition", program: "raft",
-    clusterSizes: [3, 4, 5, 7]
-  ) { trial in
-    let cluster = RaftCluster(trial, in: .logReplication)
-    trial.boot(trial.nodes)
+    clusterSizes: [3, 4, 5, 7], recovers: false,
+    workload: { RaftCluster($0, in: .logReplication) }
+  ) { trial, cluster in
     let leader = try cluster.awaitLeader()
     try cluster.agree(on: 2)
     let others = trial.choices.shuffled(trial.nodes.filter { $0 != leader })
@@ -84,17 +84,7 @@ extension Stage {
     let commit = cluster.commitIndex(leader)
     let commands = (0..<5).map { _ in cluster.propose(to: leader) }
     try trial.advance(milliseconds: 3_000)
-    for node in kept
-    where cluster.commitIndex(node) > commit || commands.contains(where: { cluster.hasApplied(node, $0) }) {
-      throw Violation(
-        node == leader ? .commitNeedsMajority : .followerCommitsAfterLeader,
-        seen:
-          """
-          n\(node) advanced its commit index to \(cluster.commitIndex(node)), although it could reach only \
-          \(kept.count) of \(trial.nodeCount) nodes.
-          """,
-        subjects: [Subject(.entry, commit + 1)], nodes: [NodeID(node)])
-    }
+try cluster.checker.requireNoCommit(beyond: commit, of: commands, in: kept)
     trial.heal()
     try cluster.agree(on: 2)
     if trial.isExtended { try cluster.reelectFormerLeader() }
@@ -103,11 +93,12 @@ extension Stage {
 
   private static let rejoin = Scenario(
     "1B.rejoin", "rejoining nodes discard conflicting entries and catch up", points: 3, program: "raft",
-    clusterSizes: [3, 5]
+    clusterSizes: [3, 5], faultRounds: 15
   ) { trial in
     let cluster = RaftCluster(trial, in: .logReplication)
     cluster.checksResending = true
-    trial.boot(trial.nodes)
+    return cluster
+  } script: { trial, cluster in
     for _ in 0..<4 {
       let leader = try cluster.awaitLeader()
       let others = trial.choices.shuffled(trial.nodes.filter { $0 != leader })
@@ -119,49 +110,30 @@ extension Stage {
       trial.heal()
       try cluster.agree(on: 1)
     }
-    try cluster.endureFaults(rounds: 15)
-    try cluster.calm()
   }
   .extended(oneIn: 6, clusterSizes: [3, 4, 5, 6])
 
   private static let concurrent = Scenario(
     "1B.concurrent", "many concurrent proposals", points: 1,
-    bound: "all applied within \(RaftBounds.concurrentSeconds) s", program: "raft", clusterSizes: [3, 5]
-  ) { trial in
-    let cluster = RaftCluster(trial, in: .logReplication)
-    trial.boot(trial.nodes)
+    bound: "all applied within \(RaftBounds.concurrentSeconds) s", program: "raft", clusterSizes: [3, 5], recovers: false,
+    workload: { RaftCluster($0, in: .logReplication) }
+  ) { _, cluster in
     let leader = try cluster.awaitLeader()
     let term = cluster.term(leader)
     let commands = (0..<20).map { _ in cluster.propose(to: leader) }
-    let isDone = {
-      commands.allSatisfy { command in trial.nodes.allSatisfy { cluster.hasApplied($0, command) } }
-    }
-    guard
-      try trial.advance(until: isDone, withinMilliseconds: RaftBounds.concurrentSeconds * 1_000)
-        || cluster.term(leader) != term
-    else {
-      throw Violation(
-        .noProgressProposalsLost,
-        seen:
-          """
-          20 commands were proposed to n\(leader) at the same time, but not all were applied within \
-          \(RaftBounds.concurrentSeconds) s. Nodes: \(cluster.describe(Array(trial.nodes)))
-          """,
-        subjects: cluster.stalledEntry(among: trial.nodes), nodes: cluster.stalledNodes(among: trial.nodes))
-    }
+try cluster.checker.requireConcurrentCommands(commands, at: leader, term: term)
   }
 
   private static let deaf = Scenario(
     "1B.deaf", "commits continue despite a send-only node with a fast clock", points: 1,
     bound: "at least \(RaftBounds.leastCommandsBesideDeafNode) commands in \(RaftBounds.deafSeconds) s",
-    program: "raft", clusterSizes: [3, 5]
-  ) { trial in
-    let cluster = RaftCluster(trial, in: .logReplication)
-    trial.boot(trial.nodes)
+    program: "raft", clusterSizes: [3, 5], recovers: false,
+    workload: { RaftCluster($0, in: .logReplication) }
+  ) { trial, cluster in
     let leader = try cluster.awaitLeader()
     let deaf = trial.choices.element(of: trial.nodes.filter { $0 != leader })
     let others = trial.nodes.filter { $0 != deaf }
-    // It hears nobody, and is heard by all. What it lacks keeps it from being elected.
+    // It can only send. Its log is behind, so it cannot be elected.
     for node in others { trial.command(.cut(from: node, to: deaf, true)) }
     try cluster.agree(on: 1, among: others)
     cluster.setClocks(of: [deaf], driftPartsPerMillion: 1_000_000)
@@ -185,18 +157,17 @@ extension Stage {
 
   private static let behind = Scenario(
     "1B.behind", "a node with 50 conflicting entries from 5 terms catches up", points: 1,
-    bound: "at most \(RaftBounds.mostRoundTripsToCatchUp) round trips", program: "raft", clusterSizes: [5]
-  ) { trial in
-    let cluster = RaftCluster(trial, in: .logReplication)
-    trial.boot(trial.nodes)
+    bound: "at most \(RaftBounds.mostRoundTripsToCatchUp) round trips", program: "raft", clusterSizes: [5], recovers: false,
+    workload: { RaftCluster($0, in: .logReplication) }
+  ) { trial, cluster in
     let laggard = try cluster.awaitLeader()
     try cluster.agree(on: 2)
     let shared = cluster.lastIndex(laggard)
     let others = trial.choices.shuffled(trial.nodes.filter { $0 != laggard })
     let (deposer, voters) = (others[0], Array(others[1...]))
-    // Whenever it wins, nobody hears of it: what it takes in, it keeps to itself.
+    // It is isolated whenever it wins, so no other node gets its entries.
     trial.isolate(Array(trial.nodes))
-    let reigns = trial.watch(
+    let elections = trial.watch(
       Watch(
         .statusChanged, on: laggard,
         where: [
@@ -204,30 +175,30 @@ extension Stage {
         ],
         maximumHits: 100)
     ) { [unowned trial] _, _ in trial.isolate(Array(trial.nodes)) }
-    for reign in 1...5 {
+    for round in 1...5 {
       for _ in 0..<10 { cluster.propose(to: laggard) }
       try trial.advance(milliseconds: 30)
-      if reign == 1 {
-        // Nobody refuses a vote because it has just heard a leader. From now on the voters' clocks hardly run: they answer,
-        // and do not campaign.
+      if round == 1 {
+        // After this wait, no node refuses a vote because it has just heard a leader. Then the voters' clocks almost stop,
+        // so that they reply but do not campaign.
         try trial.advance(milliseconds: RaftBounds.longestElectionTimeoutMilliseconds)
         cluster.setClocks(of: voters, driftPartsPerMillion: -999_000)
       }
-      guard reign < 5 else { break }
-      // It hears a candidate of a newer term, who cannot hear it.
+      guard round < 5 else { break }
+      // It hears a candidate of a newer term, which cannot hear it.
       let term = cluster.term(laggard)
       trial.command(.cut(from: deposer, to: laggard, false))
-      // With pre-vote nobody campaigns alone, and the terms are fewer.
+      // With pre-vote no node campaigns alone, so there are fewer terms.
       guard try trial.advance(until: { cluster.term(laggard) > term }, withinMilliseconds: 4_000) else {
         break
       }
       trial.partition([[laggard] + voters, [deposer]])
       guard try trial.advance(until: { cluster.isLeader(laggard) }, withinMilliseconds: 10_000) else {
-        trial.unwatch(reigns)
+        trial.unwatch(elections)
         return try cluster.endScript()
       }
     }
-    trial.unwatch(reigns)
+    trial.unwatch(elections)
     cluster.setClocks(of: [laggard], driftPartsPerMillion: -999_000)
     cluster.setClocks(of: voters, driftPartsPerMillion: 0)
     trial.isolate([laggard])
@@ -236,14 +207,15 @@ extension Stage {
     try cluster.agree(on: 1, among: others)
     // Another may have won meanwhile, and would stay.
     guard cluster.isLeader(first) else { throw NotExercised("n\(first) did not stay the leader") }
-    // A leader with a long log, who knows nothing yet of the others'.
+    // The next leader has a long log, and knows nothing yet about the others' logs.
     trial.isolate([laggard, first])
     let rest = others.filter { $0 != first }
-    let second = try cluster.awaitNewLeader(among: rest, after: cluster.term(first))
+    let second = try cluster.checker.awaitNewLeader(among: rest, after: cluster.term(first))
     try cluster.agree(on: 1, among: rest)
-    // A long way takes longer than a heartbeat's interval, so that round trips are what the time goes into. On a short one
-    // they are counted: there no heartbeat helps a leader along that steps back by one.
-    let (near, far) = (100, 100_000)
+    // On a link slower than the heartbeat interval, the time measures the round trips. On a fast link they are counted,
+    // because there no heartbeat helps a leader that backs up one entry at a time.
+    let near = 100
+    let far = 100_000
     let delay = trial.choices.element(of: [near, far])
     for (from, to) in [(laggard, second), (second, laggard)] {
       trial.command(.setLink(from: from, to: to, LinkProfile(delayMicroseconds: delay...delay)))
@@ -263,16 +235,7 @@ extension Stage {
       until: { cluster.commitIndex(laggard) > shared },
       withinMilliseconds: RaftBounds.progressSeconds * 1_000)
     guard cluster.isLeader(second) else { throw NotExercised("n\(second) did not stay the leader") }
-    guard hasCaughtUp else {
-      throw Violation(
-        .noProgressNodeDoesNotCatchUp,
-        seen:
-          """
-          n\(laggard) did not catch up, although it could reach the leader n\(second) for \
-          \(RaftBounds.progressSeconds) s. Nodes: \(cluster.describe(Array(trial.nodes)))
-          """,
-        subjects: [Subject(.entry, shared + 1)], nodes: [NodeID(laggard), NodeID(second)])
-    }
+try cluster.checker.requireCatchUp(of: laggard, beyond: shared, from: second, hasHappened: hasCaughtUp)
     if delay == far { trips = (trial.nowMilliseconds - start) * 1_000 / (2 * delay) }
     try trial.measure(
       "round trips to find the last matching entry", trips,
@@ -285,10 +248,9 @@ extension Stage {
     "1B.budget", "ten commands on three nodes take few messages", points: 1,
     bound: "at most \(RaftBounds.mostMessagesForTenCommands) messages, not counting heartbeats",
     program: "raft",
-    clusterSizes: [3]
-  ) { trial in
-    let cluster = RaftCluster(trial, in: .logReplication)
-    trial.boot(trial.nodes)
+    clusterSizes: [3], recovers: false,
+    workload: { RaftCluster($0, in: .logReplication) }
+  ) { trial, cluster in
     try cluster.awaitLeader()
     try cluster.agree(on: 1)
     let idleStart = trial.messagesSent.values.reduce(0, +)
@@ -308,9 +270,9 @@ extension Stage {
     "1B.copies", "each command is sent to each peer about once", points: 1,
     bound: "at most \(RaftBounds.mostCopiesToAPeer) copies of each 4 KiB command per peer",
     program: "raft",
-    clusterSizes: [3, 5]
-  ) { trial in
-    let cluster = RaftCluster(trial, in: .logReplication)
+    clusterSizes: [3, 5], recovers: false,
+    workload: { RaftCluster($0, in: .logReplication, startsNodes: false) }
+  ) { trial, cluster in
     // Where no message overtakes another, nothing looks lost.
     trial.setAllLinks(LinkProfile(delayMicroseconds: 5_000...5_000))
     trial.boot(trial.nodes)
@@ -320,22 +282,9 @@ extension Stage {
     let size = 4_096
     trial.weighMessages()
     for _ in 0..<count {
-      // One after another: what is under way twice was sent twice.
+      // The commands go one at a time, so that batching cannot explain a second copy.
       let command = cluster.propose(to: leader, payload: Array(repeating: 0x78, count: size))
-      let isApplied = try trial.advance(
-        until: { trial.nodes.allSatisfy { cluster.hasApplied($0, command) } },
-        withinMilliseconds: RaftBounds.progressSeconds * 1_000)
-      guard cluster.isLeader(leader) else { throw NotExercised("n\(leader) did not stay the leader") }
-      guard isApplied else {
-        throw Violation(
-          .noProgressNoCommandIsApplied.headed("No progress: a large command is not applied"),
-          seen:
-            """
-            A command of \(size) bytes proposed to n\(leader) was not applied by all nodes within \
-            \(RaftBounds.progressSeconds) s without faults. Nodes: \(cluster.describe(Array(trial.nodes)))
-            """,
-          subjects: cluster.stalledEntry(among: trial.nodes), nodes: cluster.stalledNodes(among: trial.nodes))
-      }
+try cluster.checker.requireLargeCommand(command, bytes: size, at: leader)
     }
     let most = trial.nodes.filter { $0 != leader }.map { trial.bytesSent[$0] }.max() ?? 0
     try trial.measure(

@@ -13,10 +13,9 @@ extension Stage {
 
   private static let restart = Scenario(
     "1C.restart", "one node, a majority, then all nodes crash and restart", points: 2, program: "raft",
-    clusterSizes: [3, 4, 5]
-  ) { trial in
-    let cluster = RaftCluster(trial, in: .persistence)
-    trial.boot(trial.nodes)
+    clusterSizes: [3, 4, 5], recovers: false,
+    workload: { RaftCluster($0, in: .persistence) }
+  ) { trial, cluster in
     for count in [1, trial.majority, trial.nodeCount, trial.nodeCount] {
       try cluster.awaitLeader()
       try cluster.agree(on: 2)
@@ -30,31 +29,30 @@ extension Stage {
 
   private static let between = Scenario(
     "1C.between", "nodes crash between two effects of one handler", points: 4, seeds: 200, program: "raft",
-    clusterSizes: [3, 4, 5]
-  ) { trial in
-    let cluster = RaftCluster(trial, in: .persistence)
-    // A handler that changes term, vote or log may be the node's last, with some of its effects or all of them.
-    let strikes = cluster.strike(whenChanged: [.term, .vote, .lastIndex], partsPerMillion: 120_000)
+    clusterSizes: [3, 4, 5],
+    workload: { RaftCluster($0, in: .persistence, startsNodes: false) }
+  ) { trial, cluster in
+    // A node may crash in any handler that changes its term, its vote or its log.
+    let crashes = StatusCrashes(trial, whenChanged: [.term, .vote, .lastIndex], partsPerMillion: 120_000)
     trial.boot(trial.nodes)
     for _ in 0..<25 {
       cluster.proposeToLeaders(trial.choices.next(in: 0...3))
       try trial.advance(milliseconds: trial.choices.next(in: 1...200))
       trial.boot(trial.nodes.filter { !trial.isUp[$0] && trial.choices.chance(partsPerMillion: 500_000) })
     }
-    try strikes.end()
-    try cluster.calm()
+    try crashes.end()
   }
 
   private static let votes = Scenario(
     "1C.votes", "nodes crash right after granting a vote", points: 3, seeds: 150, program: "raft",
-    clusterSizes: [3]
-  ) { trial in
-    let cluster = RaftCluster(trial, in: .persistence)
+    clusterSizes: [3], recovers: false,
+    workload: { RaftCluster($0, in: .persistence, startsNodes: false) }
+  ) { trial, cluster in
     if trial.isExtended { return try cluster.requestVotesAcrossRestarts() }
     // Delays of the length of a timeout: several candidates ask in one term.
     trial.setAllLinks(LinkProfile(delayMicroseconds: 1_000...120_000))
-    let strikes = cluster.strike(
-      whenChanged: [.vote], partsPerMillion: 500_000, at: [.afterLastSend, .afterEverything])
+    let crashes = StatusCrashes(
+      trial, whenChanged: [.vote], partsPerMillion: 500_000, at: [.afterLastSend, .afterEverything])
     trial.boot(trial.nodes)
     for _ in 0..<8 {
       // Each voter is back before the next request arrives.
@@ -64,16 +62,15 @@ extension Stage {
       }
       if let leader = cluster.leader(among: Array(trial.nodes)) { trial.crash(leader) }
     }
-    try strikes.end()
-    try cluster.calm()
+    try crashes.end()
+    try cluster.recover()
   }
   .extended(oneIn: 16, clusterSizes: [5])
 
   private static let figure8 = Scenario(
-    "1C.figure8", "Figure 8 of the paper, step by step", points: 2, program: "raft", clusterSizes: [5]
-  ) { trial in
-    let cluster = RaftCluster(trial, in: .persistence)
-    trial.boot(trial.nodes)
+    "1C.figure8", "Figure 8 of the paper, step by step", points: 2, program: "raft", clusterSizes: [5], recovers: false,
+    workload: { RaftCluster($0, in: .persistence) }
+  ) { trial, cluster in
     if trial.isExtended { return try cluster.playFigure8WithBacklog() }
     // (a) The leader's entry reaches one follower.
     let first = try cluster.awaitLeader()
@@ -83,8 +80,8 @@ extension Stage {
     trial.partition([[first, ally], rest])
     cluster.propose(to: first)
     try trial.advance(milliseconds: 60)
-    // (b) Another leads with the votes of the rest, takes an entry in that nobody else gets, and falls.
-    let rival = try cluster.awaitNewLeader(among: rest, after: cluster.term(first))
+    // (b) Another leads with the votes of the rest, appends an entry that no other node gets, and crashes.
+    let rival = try cluster.checker.awaitNewLeader(among: rest, after: cluster.term(first))
     trial.partition([[first, ally], [rival], rest.filter { $0 != rival }])
     try trial.advance(milliseconds: 1)
     guard cluster.isLeader(rival) else { throw NotExercised("n\(rival) did not stay the leader") }
@@ -94,7 +91,7 @@ extension Stage {
     // (c) The old entry now reaches a majority, under a leader of a newer term.
     trial.heal()
     let survivors = trial.nodes.filter { $0 != rival }
-    let second = try cluster.awaitNewLeader(among: survivors, after: cluster.term(rival))
+    let second = try cluster.checker.awaitNewLeader(among: survivors, after: cluster.term(rival))
     try trial.advance(milliseconds: 600)
     // (d) The rival comes back, and its log is newer than all of theirs.
     guard cluster.isLeader(second) else { throw NotExercised("n\(second) did not stay the leader") }
@@ -102,17 +99,16 @@ extension Stage {
     trial.isolate([rival])
     try cluster.letLead(rival, insteadOf: second)
     cluster.setClocks(of: Array(trial.nodes), driftPartsPerMillion: 0)
-    try cluster.calm()
+    try cluster.recover()
   }
   .extended(oneIn: 3, clusterSizes: [3, 4, 5])
   .reaching("a node is elected without an older entry that a majority stores")
 
   private static let falling = Scenario(
     "1C.falling", "leaders crash right after appending an entry", points: 2, program: "raft",
-    clusterSizes: [5]
-  ) { trial in
-    let cluster = RaftCluster(trial, in: .persistence)
-    trial.boot(trial.nodes)
+    clusterSizes: [5],
+    workload: { RaftCluster($0, in: .persistence) }
+  ) { trial, cluster in
     try cluster.awaitLeader()
     for _ in 0..<40 {
       cluster.proposeToLeaders(1)
@@ -131,46 +127,42 @@ extension Stage {
         until: { cluster.leader(among: Array(trial.nodes)) != nil }, withinMilliseconds: 1_500,
         stepMilliseconds: 3)
     }
-    try cluster.calm()
   }
 
   private static let unreliable = Scenario(
     "1C.unreliable", "message loss, duplicates, long delays and reordering", points: 2, program: "raft",
-    clusterSizes: [3, 5]
-  ) { trial in
-    let cluster = RaftCluster(trial, in: .persistence)
+    clusterSizes: [3, 5],
+    workload: { RaftCluster($0, in: .persistence, startsNodes: false) }
+  ) { trial, cluster in
     trial.setAllLinks(.harsh)
     trial.boot(trial.nodes)
     for _ in 0..<40 {
       cluster.proposeToLeaders(trial.choices.next(in: 1...3))
       try trial.advance(milliseconds: trial.choices.next(in: 10...300))
     }
-    try cluster.calm()
   }
 
   private static let churn = Scenario(
     "1C.churn", "crashes, partitions and an unreliable network together", points: 3, seeds: 400,
     program: "raft",
-    clusterSizes: [3, 4, 5, 7]
-  ) { trial in
-    let cluster = RaftCluster(trial, in: .persistence)
-    trial.boot(trial.nodes)
-    try cluster.endureFaults(rounds: 36)
-    try cluster.calm()
+    clusterSizes: [3, 4, 5, 7], faultRounds: 36,
+    workload: { RaftCluster($0, in: .persistence) },
+    epilogue: { _, cluster in
     try cluster.requireAnswers()
   }
+  )
   .extended(oneIn: 10, clusterSizes: [3, 4, 5, 6])
 
   private static let answers = Scenario(
     "1C.answers", "AppendEntries replies from an earlier term arrive late", points: 2, program: "raft",
-    clusterSizes: [5]
-  ) { trial in
-    let cluster = RaftCluster(trial, in: .persistence)
+    clusterSizes: [5], recovers: false,
+    workload: { RaftCluster($0, in: .persistence, startsNodes: false) }
+  ) { trial, cluster in
     let delay = 8_000
     trial.boot(trial.nodes)
     let leader = try cluster.awaitLeader()
     try cluster.agree(on: 2)
-    // A minority takes entries in that must go; the follower's answers are long under way.
+    // A minority appends entries that will be discarded, and the follower's replies are delayed.
     let others = trial.choices.shuffled(trial.nodes.filter { $0 != leader })
     let (follower, rest) = (others[0], Array(others[1...]))
     trial.partition([[leader, follower], rest])
@@ -180,10 +172,10 @@ extension Stage {
     let sent = trial.nowMilliseconds
     try trial.advance(milliseconds: 100)
     trial.command(.setLink(from: follower, to: leader, LinkProfile()))
-    let rival = try cluster.awaitNewLeader(among: rest, after: cluster.term(leader))
+    let rival = try cluster.checker.awaitNewLeader(among: rest, after: cluster.term(leader))
     trial.heal()
     try cluster.agree(on: 1)
-    // The first leader leads again: the clocks of the others hardly run, and the rival falls.
+    // The first leader leads again: the clocks of the others hardly run, and the rival crashes.
     try cluster.letLead(leader, insteadOf: rival)
     guard cluster.isLeader(leader), trial.nowMilliseconds < sent + delay - 100 else {
       // Elections may be too slow for this script. Progress was already required after the partition.
@@ -200,131 +192,7 @@ extension Stage {
     trial.reachSituation()
     try trial.advance(milliseconds: 400)
     cluster.setClocks(of: Array(trial.nodes), driftPartsPerMillion: 0)
-    try cluster.calm()
+    try cluster.recover()
   }
   .reaching("a leader is re-elected before the replies from its earlier term arrive")
-}
-
-/// Nodes that are struck down in the midst of a handler.
-final class Strikes {
-  /// When a handler's node falls.
-  enum Moment {
-    /// Before, between or after the effects.
-    case anywhere
-    /// When others have heard of it: what was to be persisted later is not.
-    case afterLastSend
-    case afterEverything
-  }
-
-  private unowned let trial: Trial
-  private let watches: [Int]
-  fileprivate var count = 0
-
-  fileprivate init(_ trial: Trial, _ watches: [Int]) {
-    self.trial = trial
-    self.watches = watches
-  }
-
-  /// No more strikes. Throws if there was none.
-  func end() throws {
-    for watch in watches { trial.unwatch(watch) }
-    guard count > 0 else { throw NotExercised("no node crashed in the middle of a handler") }
-  }
-}
-
-extension RaftCluster {
-  /// Lets nodes crash when a handler has changed one of the fields, after some of its effects.
-  func strike(
-    whenChanged fields: [RaftStatus.Field], partsPerMillion: Int,
-    at moments: [Strikes.Moment] = [.anywhere, .afterLastSend]
-  ) -> Strikes {
-    var struck: Strikes?
-    var last: (node: Int, microseconds: Int)?
-    let watches = fields.map { field in
-      trial.watch(
-        Watch(.statusChanged, where: [StatusCondition(field: field.rawValue, .changed)], maximumHits: 100_000)
-      ) { [unowned trial] hit, _ in
-        // One handler may change several of the fields.
-        guard last?.node != hit.node || last?.microseconds != trial.nowMicroseconds,
-          trial.choices.chance(partsPerMillion: partsPerMillion)
-        else { return }
-        last = (hit.node, trial.nowMicroseconds)
-        struck?.count += 1
-        switch trial.choices.element(of: moments) {
-        case .anywhere: trial.applyFirst(trial.choices.next(in: 0...hit.effects.count))
-        case .afterLastSend: trial.applyFirst(1 + (hit.effects.lastIndex { $0.isSend } ?? -1))
-        case .afterEverything: trial.applyFirst(hit.effects.count)
-        }
-        trial.crash(hit.node)
-      }
-    }
-    let strikes = Strikes(trial, watches)
-    struck = strikes
-    return strikes
-  }
-
-  func setClocks(of nodes: [Int], driftPartsPerMillion drift: Int) {
-    for node in nodes {
-      trial.command(.setClock(node: node, driftPartsPerMillion: drift, wallOffsetMicroseconds: 0))
-    }
-  }
-
-  /// Lets a node lead in the place of `rival`, which falls: the clocks of the others run slowly, so that it is the first
-  /// to campaign, and they hear nobody else. From then on those clocks hardly run. The node may have been isolated, and
-  /// is not any more.
-  func letLead(_ node: Int, insteadOf rival: Int) throws {
-    let others = trial.nodes.filter { $0 != node && $0 != rival }
-    // Not slower: whoever heard a leader a moment ago may refuse its vote for that long (thesis, 4.2.3).
-    setClocks(of: others, driftPartsPerMillion: -500_000)
-    try trial.advance(milliseconds: 20)
-    trial.crash(rival)
-    trial.isolate(Array(trial.nodes))
-    for other in others {
-      trial.command(.cut(from: node, to: other, false))
-      trial.command(.cut(from: other, to: node, false))
-    }
-    _ = try trial.advance(until: { self.isLeader(node) }, withinMilliseconds: 4_000)
-    setClocks(of: others, driftPartsPerMillion: -990_000)
-    trial.heal()
-  }
-
-  /// Whether a node that is cut off campaigns in newer terms. With pre-vote it does not (thesis, 9.6).
-  func campaignsAlone() throws -> Bool {
-    let leader = try awaitLeader()
-    let away = trial.choices.element(of: trial.nodes.filter { $0 != leader })
-    let term = term(away)
-    trial.isolate([away])
-    defer { trial.heal() }
-    return try trial.advance(
-      until: { self.term(away) > term }, withinMilliseconds: 2 * RaftBounds.longestElectionTimeoutMilliseconds
-    )
-  }
-
-  /// Proposes commands to every node that takes itself for a leader.
-  func proposeToLeaders(_ count: Int) {
-    for node in trial.nodes where isLeader(node) {
-      for _ in 0..<count { propose(to: node) }
-    }
-  }
-
-  /// The faults end; progress is demanded once the last late message has arrived.
-  func calm() throws {
-    try trial.handOverIfPlanned()
-    try trial.always {
-      try endFaults()
-      if trial.isComposed { try requireSettling() }
-      try agree(on: 2)
-    }
-  }
-
-  /// The faults end, and the last late message arrives.
-  func endFaults() throws {
-    trial.endFaults(restart: trial.restartCrashedNodes)
-    try trial.advance(milliseconds: 1_300)
-    trial.restartCrashedNodes()
-  }
-}
-
-extension EffectKind {
-  fileprivate var isSend: Bool { if case .send = self { true } else { false } }
 }

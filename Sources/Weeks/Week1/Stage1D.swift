@@ -14,54 +14,42 @@ extension Stage {
   private static let compact = Scenario(
     "1D.compact", "the log is compacted as it grows", points: 2,
     bound: "at most \(RaftBounds.mostAppliedEntries) applied entries in the log", program: "replica",
-    clusterSizes: [3, 5]
-  ) { trial in
-    let cluster = RaftCluster(trial, in: .logCompaction, replicatesLedger: true)
-    trial.boot(trial.nodes)
+    clusterSizes: [3, 5], recovers: false,
+    workload: { RaftCluster($0, in: .logCompaction) }
+  ) { trial, cluster in
     for _ in 0..<8 {
       try cluster.burst(trial.choices.next(in: 10...40))
-      try cluster.requireCompactLogs()
+      try cluster.checker.requireCompactLogs()
     }
-    try cluster.requireSnapshots()
+    try cluster.checker.requireSnapshots()
   }
 
   private static let laggard = Scenario(
     "1D.laggard", "a returning follower needs entries that were compacted", points: 2, program: "replica",
-    clusterSizes: [3, 5]
-  ) { trial in
-    let cluster = RaftCluster(trial, in: .logCompaction, replicatesLedger: true)
-    trial.boot(trial.nodes)
+    clusterSizes: [3, 5], recovers: false,
+    workload: { RaftCluster($0, in: .logCompaction) }
+  ) { trial, cluster in
     for _ in 0..<2 {
       let leader = try cluster.awaitLeader()
       let away = trial.choices.element(of: trial.nodes.filter { $0 != leader })
       let others = trial.nodes.filter { $0 != away }
       let crashes = trial.choices.chance(partsPerMillion: 500_000)
       if crashes { trial.crash(away) } else { trial.isolate([away]) }
-      let before = cluster.installations
+      let before = cluster.checker.installations
       // More than any node may keep, so that only a snapshot brings the laggard up to date.
       for _ in 0..<5 { try cluster.burst(40, among: others) }
       if crashes { trial.boot(away) } else { trial.heal() }
       if trial.isComposed { try cluster.loseReplies(of: away, to: leader) }
       try cluster.agree(on: 2)
-      guard cluster.installations > before else {
-        throw Violation(
-          .snapshotsAreSent,
-          seen:
-            """
-            n\(away) missed 200 entries but caught up without a snapshot, so the other nodes did not compact \
-            their logs.
-            """,
-          nodes: [NodeID(away), NodeID(leader)])
-      }
+try cluster.checker.requireInstallation(at: away, from: leader, beyond: before)
     }
   }
 
   private static let restart = Scenario(
     "1D.restart", "nodes restart from their snapshots", points: 2, program: "replica",
-    clusterSizes: [3, 4, 5]
-  ) { trial in
-    let cluster = RaftCluster(trial, in: .logCompaction, replicatesLedger: true)
-    trial.boot(trial.nodes)
+    clusterSizes: [3, 4, 5], recovers: false,
+    workload: { RaftCluster($0, in: .logCompaction) }
+  ) { trial, cluster in
     for count in [1, trial.majority, trial.nodeCount, trial.nodeCount] {
       try cluster.burst(trial.choices.next(in: 20...60))
       // Now and then the log ends where the snapshot does.
@@ -72,25 +60,15 @@ extension Stage {
       trial.boot(down)
       try cluster.agree(on: 2)
     }
-    try cluster.requireSnapshots()
-    for node in trial.nodes where cluster.snapshotIndex(node) > 0 && cluster.restoredTo[node] == 0 {
-      throw Violation(
-        .restartedNodeRestoresItsSnapshot,
-        seen:
-          """
-          n\(node) has a snapshot up to index \(cluster.snapshotIndex(node)), but has not output \
-          `.restored` since it started.
-          """,
-        subjects: [Subject(.entry, cluster.snapshotIndex(node))], nodes: [NodeID(node)])
-    }
+    try cluster.checker.requireSnapshots()
+try cluster.checker.requireRestoredSnapshots()
   }
 
   private static let late = Scenario(
     "1D.late", "late and duplicate snapshots overlap a newer log", points: 2, seeds: 200,
-    program: "replica", clusterSizes: [3]
-  ) { trial in
-    let cluster = RaftCluster(trial, in: .logCompaction, replicatesLedger: true)
-    trial.boot(trial.nodes)
+    program: "replica", clusterSizes: [3],
+    workload: { RaftCluster($0, in: .logCompaction) }
+  ) { trial, cluster in
     try cluster.letSnapshotMeetLeader()
     for _ in 0..<6 {
       let leader = try cluster.awaitLeader()
@@ -120,17 +98,16 @@ extension Stage {
       trial.setAllLinks(LinkProfile())
       try trial.advance(milliseconds: 300)
     }
-    try cluster.calm()
-    try cluster.requireSnapshots()
+  } epilogue: { _, cluster in
+    try cluster.checker.requireSnapshots()
   }
   .reaching("a follower becomes leader before its old leader's delayed message arrives")
 
   private static let inside = Scenario(
     "1D.inside", "a leader resends entries that a follower has compacted", points: 1,
-    program: "replica", clusterSizes: [3]
-  ) { trial in
-    let cluster = RaftCluster(trial, in: .logCompaction, replicatesLedger: true)
-    trial.boot(trial.nodes)
+    program: "replica", clusterSizes: [3], recovers: false,
+    workload: { RaftCluster($0, in: .logCompaction) }
+  ) { trial, cluster in
     if trial.isExtended { return try cluster.resendCompactedEntries() }
     for _ in 0..<4 {
       let leader = try cluster.awaitLeader()
@@ -154,31 +131,30 @@ extension Stage {
   private static let overhang = Scenario(
     "1D.overhang", "a follower's log conflicts after the snapshot's last index", points: 1,
     program: "replica",
-    clusterSizes: [3]
-  ) { trial in
-    let cluster = RaftCluster(trial, in: .logCompaction, replicatesLedger: true)
-    trial.boot(trial.nodes)
+    clusterSizes: [3], recovers: false,
+    workload: { RaftCluster($0, in: .logCompaction) }
+  ) { trial, cluster in
     cluster.observeSnapshotBeforeConflict()
     if trial.isExtended {
       try cluster.provokeSnapshotBeforeConflict()
       return try cluster.endScript()
     }
-    let fallen = try cluster.awaitLeader()
-    let others = trial.nodes.filter { $0 != fallen }
+    let victim = try cluster.awaitLeader()
+    let others = trial.nodes.filter { $0 != victim }
     // A leader hears of a majority before its followers do, and so its snapshot often ends earlier than theirs.
     for _ in 0..<40 {
       cluster.proposeToLeaders(trial.choices.next(in: 1...8))
       try trial.advance(milliseconds: trial.choices.next(in: 3...20))
-      if others.allSatisfy({ cluster.snapshotIndex($0) > cluster.snapshotIndex(fallen) }) { break }
+      if others.allSatisfy({ cluster.snapshotIndex($0) > cluster.snapshotIndex(victim) }) { break }
     }
     try trial.advance(milliseconds: 200)
-    trial.isolate([fallen])
-    for _ in 0..<trial.choices.next(in: 3...10) { cluster.propose(to: fallen) }
+    trial.isolate([victim])
+    for _ in 0..<trial.choices.next(in: 3...10) { cluster.propose(to: victim) }
     try trial.advance(milliseconds: 20)
     // It forgets what is committed beyond its snapshot, and how much of its log the others share.
-    trial.crash(fallen)
+    trial.crash(victim)
     try cluster.agree(on: trial.choices.next(in: 1...2), among: others)
-    trial.boot(fallen)
+    trial.boot(victim)
     trial.heal()
     try cluster.agree(on: 2)
   }
@@ -187,11 +163,10 @@ extension Stage {
 
   private static let candidate = Scenario(
     "1D.candidate", "a leader's first message to a candidate is a snapshot", points: 1, program: "replica",
-    clusterSizes: [3, 5]
-  ) { trial in
-    let cluster = RaftCluster(trial, in: .logCompaction, replicatesLedger: true)
-    trial.boot(trial.nodes)
-    // With pre-vote a laggard is nobody's rival: it catches up, and there is no more to see.
+    clusterSizes: [3, 5], recovers: false,
+    workload: { RaftCluster($0, in: .logCompaction) }
+  ) { trial, cluster in
+    // With pre-vote a laggard never becomes a candidate, so one round is enough.
     let canBeRival = try cluster.campaignsAlone()
     for _ in 0..<(canBeRival ? 40 : 1) {
       let leader = try cluster.awaitLeader()
@@ -199,7 +174,7 @@ extension Stage {
       let others = trial.nodes.filter { $0 != away }
       trial.crash(away)
       for _ in 0..<4 { try cluster.burst(40, among: others) }
-      // The leader falls, and the laggard starts: it hears everyone, and nobody hears it.
+      // The leader crashes, and the laggard starts. It can only receive.
       trial.crash(leader)
       for node in others { trial.command(.cut(from: away, to: node, true)) }
       trial.boot(away)
@@ -214,16 +189,7 @@ extension Stage {
       try trial.advance(milliseconds: 25)
       if isElected, isRival, let new, cluster.isLeader(new), cluster.term(away) == cluster.term(new) {
         trial.reachSituation()
-        guard !cluster.isCandidate(away) else {
-          throw Violation(
-            .candidateFollowsLeaderOfItsTerm,
-            seen:
-              """
-              n\(away) is still a candidate in term \(cluster.term(away)), although it received a message from \
-              n\(new), the leader of that term.
-              """,
-            nodes: [NodeID(away), NodeID(new)])
-        }
+try cluster.checker.requireFollower(away, of: new)
         trial.boot(trial.nodes.filter { !trial.isUp[$0] })
         trial.heal()
         try cluster.agree(on: 1)
@@ -238,11 +204,11 @@ extension Stage {
 
   private static let between = Scenario(
     "1D.between", "crashes between effects while taking or installing snapshots", points: 2,
-    seeds: 200, program: "replica", clusterSizes: [3, 5]
-  ) { trial in
-    let cluster = RaftCluster(trial, in: .logCompaction, replicatesLedger: true)
-    // Whoever's snapshot moves may fall before, between or after the effects of that handler.
-    let strikes = cluster.strike(whenChanged: [.snapshotIndex], partsPerMillion: 500_000)
+    seeds: 200, program: "replica", clusterSizes: [3, 5],
+    workload: { RaftCluster($0, in: .logCompaction, startsNodes: false) }
+  ) { trial, cluster in
+    // A node that takes or installs a snapshot may crash before, between or after the effects of that handler.
+    let crashes = StatusCrashes(trial, whenChanged: [.snapshotIndex], partsPerMillion: 500_000)
     trial.boot(trial.nodes)
     for _ in 0..<25 {
       cluster.proposeToLeaders(trial.choices.next(in: 5...30))
@@ -251,117 +217,16 @@ extension Stage {
         trial.boot(node)
       }
     }
-    try strikes.end()
-    try cluster.calm()
+    try crashes.end()
   }
 
   private static let churn = Scenario(
     "1D.churn", "snapshots under crashes, partitions and message loss", points: 2, seeds: 150,
-    program: "replica", clusterSizes: [3, 4, 5, 7]
-  ) { trial in
-    let cluster = RaftCluster(trial, in: .logCompaction, replicatesLedger: true)
-    trial.boot(trial.nodes)
-    try cluster.endureFaults(rounds: 36)
-    try cluster.calm()
-    try cluster.requireCompactLogs()
+    program: "replica", clusterSizes: [3, 4, 5, 7], faultRounds: 36,
+    workload: { RaftCluster($0, in: .logCompaction) },
+    epilogue: { _, cluster in
+    try cluster.checker.requireCompactLogs()
   }
+  )
   .extended(oneIn: 6, clusterSizes: [3, 4, 5, 6])
-}
-
-extension RaftCluster {
-  /// Proposes commands to the leader at one time, and waits until all of `nodes` have applied them.
-  func burst(_ count: Int, among nodes: [Int]? = nil) throws {
-    let nodes = nodes ?? Array(trial.nodes)
-    let leader = try awaitLeader(among: nodes)
-    for _ in 1..<max(2, count) { propose(to: leader) }
-    try agree(among: nodes)
-  }
-
-  /// Proposes one command after another until some node's log is empty behind its snapshot.
-  func fillUpToSnapshot() throws {
-    for _ in 0..<(2 * RaftBounds.compactionEntries) {
-      if trial.nodes.contains(where: {
-        trial.isUp[$0] && snapshotIndex($0) > 0 && lastIndex($0) == snapshotIndex($0)
-      }) {
-        return
-      }
-      try agree()
-    }
-  }
-
-  /// A leader's snapshot is long under way. When it arrives, the node that it is for leads a newer term, and goes on leading.
-  func letSnapshotMeetLeader() throws {
-    let old = try awaitLeader()
-    let new = trial.choices.element(of: trial.nodes.filter { $0 != old })
-    trial.crash(new)
-    try burst(40, among: trial.nodes.filter { $0 != new })
-    let delay = 2_000
-    var arrival = 0
-    trial.watch(Watch(.received, on: old, peer: new)) { [unowned self] hit, _ in
-      guard isLeader(old) else { return }
-      // What the node's first word leads to is slow; what is sent after that brings it up to date.
-      arrival = trial.nowMilliseconds + delay
-      trial.command(
-        .setLink(from: old, to: new, LinkProfile(delayMicroseconds: delay * 1_000...delay * 1_000)))
-      trial.applyFirst(hit.effects.count)
-      trial.command(.setLink(from: old, to: new, LinkProfile()))
-    }
-    trial.boot(new)
-    try agree()
-    try letLead(new, insteadOf: old)
-    // Who is slowly elected meets it as a follower.
-    let rest = arrival - 10 - trial.nowMilliseconds
-    if isLeader(new), rest > 0 {
-      try trial.advance(milliseconds: rest)
-      let wasLeader = isLeader(new)
-      if wasLeader { trial.reachSituation() }
-      let term = term(new)
-      // It may lose the lead for another reason in that very moment: only what it does when it hears this counts.
-      let fall = trial.watch(
-        Watch(
-          .received, on: new, peer: old,
-          where: [StatusCondition(field: RaftStatus.Field.role.rawValue, .changed)])
-      ) { _, _ in }
-      try trial.advance(milliseconds: 20)
-      trial.unwatch(fall)
-      guard !wasLeader || trial.hits(of: fall) == 0 else {
-        throw Violation(
-          .requestsFromOlderTermsAreRejected,
-          seen:
-            """
-            n\(new), leader of term \(term), stepped down on a delayed message that n\(old) sent as leader of \
-            an older term. Now: \(describe([new]))
-            """,
-          nodes: [NodeID(new), NodeID(old)])
-      }
-    }
-    setClocks(of: Array(trial.nodes), driftPartsPerMillion: 0)
-    trial.boot(old)
-  }
-
-  /// The entries that a node has applied and still holds are few.
-  func requireCompactLogs() throws {
-    let allowed = RaftBounds.mostAppliedEntries
-    for node in trial.nodes where trial.isUp[node] && commitIndex(node) - snapshotIndex(node) > allowed {
-      throw Violation(
-        .logIsCompacted,
-        seen:
-          """
-          n\(node) has commit index \(commitIndex(node)) and its snapshot ends at \(snapshotIndex(node)), \
-          so its log still has \(commitIndex(node) - snapshotIndex(node)) applied entries. At most \
-          \(allowed) are allowed.
-          """,
-        nodes: [NodeID(node)])
-    }
-  }
-
-  /// Every node has taken part in compaction.
-  func requireSnapshots() throws {
-    for node in trial.nodes where snapshotIndex(node) == 0 {
-      throw Violation(
-        .logIsCompacted,
-        seen: "n\(node) has committed up to index \(commitIndex(node)) but has no snapshot.",
-        nodes: [NodeID(node)])
-    }
-  }
 }

@@ -13,25 +13,21 @@ extension Stage {
 
   private static let serve = Scenario(
     "1E.serve", "one client, one operation after another", points: 3, program: "key-value",
-    clusterSizes: [3, 4, 5]
-  ) { trial in
-    let cluster = RaftCluster(trial, in: .keyValueService)
-    trial.boot(trial.nodes)
-    try cluster.awaitLeader()
-    let clients = KeyValueClients(cluster, ClientBehaviour(clients: 1, keys: 2))
+    clusterSizes: [3, 4, 5], recovers: false,
+    workload: { KeyValueClients($0, ClientBehaviour(clients: 1, keys: 2)) }
+  ) { _, clients in
+    try clients.cluster.awaitLeader()
     try clients.work(untilAnswered: 40)
-    try clients.close()
+    try clients.readAllAndCheck()
   }
 
   private static let concurrent = Scenario(
-    "1E.concurrent", "many concurrent clients", points: 3, program: "key-value", clusterSizes: [3, 5]
-  ) { trial in
-    let cluster = RaftCluster(trial, in: .keyValueService)
-    trial.boot(trial.nodes)
-    try cluster.awaitLeader()
-    let clients = KeyValueClients(cluster, ClientBehaviour(clients: 8, keys: 3))
+    "1E.concurrent", "many concurrent clients", points: 3, program: "key-value", clusterSizes: [3, 5], recovers: false,
+    workload: { KeyValueClients($0, ClientBehaviour(clients: 8, keys: 3)) }
+  ) { _, clients in
+    try clients.cluster.awaitLeader()
     try clients.work(untilAnswered: 150)
-    try clients.close()
+    try clients.readAllAndCheck()
   }
 
   private static let speed = Scenario(
@@ -41,19 +37,19 @@ extension Stage {
       median write at most \(KeyValueBounds.medianWriteMilliseconds) ms, at least \
       \(KeyValueBounds.leastOperationsASecond) operations per second
       """,
-    program: "key-value", clusterSizes: [3, 5]
+    program: "key-value", clusterSizes: [3, 5], recovers: false
   ) { trial in
-    let cluster = RaftCluster(trial, in: .keyValueService)
+    let clients = KeyValueClients(trial, ClientBehaviour(clients: 4, keys: 3, restMilliseconds: 0...5))
     trial.setAllLinks(LinkProfile(delayMicroseconds: 10_000...10_000))
-    trial.boot(trial.nodes)
-    try cluster.awaitLeader()
-    let clients = KeyValueClients(cluster, ClientBehaviour(clients: 4, keys: 3, restMilliseconds: 0...5))
+    return clients
+  } script: { trial, clients in
+    try clients.cluster.awaitLeader()
     try clients.work(untilAnswered: 10)
     let start = trial.nowMilliseconds
     let count = 200
     try clients.work(untilAnswered: count)
     let elapsed = trial.nowMilliseconds - start
-    let times = clients.writeMicroseconds.sorted()
+    let times = clients.checker.writeMicroseconds.sorted()
     guard times.count > 20 else {
       throw NotExercised("only \(times.count) writes completed on the first attempt")
     }
@@ -65,22 +61,23 @@ extension Stage {
     try trial.measure(
       "operations per second with four clients", count * 1_000 / max(1, elapsed),
       .atLeast(KeyValueBounds.leastOperationsASecond), requirement: .throughput)
-    try clients.requireReadsToTake(milliseconds: 20)
-    try clients.close()
+    try clients.checker.requireReadsToTake(milliseconds: 20)
+    try clients.readAllAndCheck()
   }
 
   private static let once = Scenario(
     "1E.once", "replies are lost and requests are duplicated", points: 3, seeds: 150, program: "key-value",
-    clusterSizes: [3, 5]
+    clusterSizes: [3, 5], recovers: false
   ) { trial in
-    let cluster = RaftCluster(trial, in: .keyValueService)
-    trial.boot(trial.nodes)
-    try cluster.awaitLeader()
     let clients = KeyValueClients(
-      cluster,
+      trial,
       ClientBehaviour(
         clients: 5, keys: 3, patienceMilliseconds: 250, longestOperationMilliseconds: 20_000,
         lostAnswersPartsPerMillion: 200_000, repeatedRequestsPartsPerMillion: 300_000))
+    return clients
+  } script: { trial, clients in
+    let cluster = clients.cluster
+    try cluster.awaitLeader()
     for _ in 0..<4 {
       try clients.work(milliseconds: trial.choices.next(in: 300...900))
       guard let leader = cluster.leader(among: Array(trial.nodes)) else { continue }
@@ -90,16 +87,15 @@ extension Stage {
       if crashes { trial.boot(leader) } else { trial.heal() }
     }
     try clients.work(untilAnswered: 20)
-    try clients.close()
+    try clients.readAllAndCheck()
   }
 
   private static let refused = Scenario(
     "1E.refused", "a node rejects a request, then gets a duplicate as leader", points: 1,
-    program: "key-value", clusterSizes: [3]
-  ) { trial in
-    let cluster = RaftCluster(trial, in: .keyValueService)
-    trial.boot(trial.nodes)
-    let clients = KeyValueClients(cluster, ClientBehaviour(clients: 6, keys: 4))
+    program: "key-value", clusterSizes: [3], recovers: false,
+    workload: { KeyValueClients($0, ClientBehaviour(clients: 6, keys: 4)) }
+  ) { trial, clients in
+    let cluster = clients.cluster
     let old = try cluster.awaitLeader()
     let others = trial.nodes.filter { $0 != old }
     try trial.advance(milliseconds: 200)
@@ -118,18 +114,17 @@ extension Stage {
     if cluster.isLeader(old) { trial.reachSituation() }
     cluster.setClocks(of: others, driftPartsPerMillion: 0)
     try cluster.awaitLeader()
-    try clients.close()
+    try clients.readAllAndCheck()
   }
   .reaching("a restarted leader is re-elected while duplicates may be in flight")
 
   private static let fresh = Scenario(
     "1E.fresh", "a new leader gets a read before it knows what is committed", points: 4, seeds: 200,
-    program: "key-value", clusterSizes: [3]
-  ) { trial in
-    let cluster = RaftCluster(trial, in: .keyValueService)
-    trial.boot(trial.nodes)
-    let clients = KeyValueClients(cluster, ClientBehaviour(clients: 2, keys: 1))
-    clients.isClosing = true
+    program: "key-value", clusterSizes: [3], recovers: false,
+    workload: { KeyValueClients($0, ClientBehaviour(clients: 2, keys: 1)) }
+  ) { trial, clients in
+    let cluster = clients.cluster
+    clients.startsOperations = false
     for round in 0..<10 {
       let leader = try cluster.awaitLeader()
       clients.turn(0, to: leader)
@@ -143,7 +138,7 @@ extension Stage {
       let isElected = try trial.advance(
         until: { cluster.leader(among: others) != nil }, withinMilliseconds: 8_000, stepMilliseconds: 4)
       if isElected, let new = cluster.leader(among: others) {
-        if cluster.commitIndex(new) < cluster.safety.highestCommitted { trial.reachSituation() }
+        if cluster.commitIndex(new) < cluster.checker.safety.highestCommitted { trial.reachSituation() }
         clients.turn(1, to: new)
         try clients.tryOnce(.get("k0"), by: 1, withinMilliseconds: 400)
       }
@@ -151,13 +146,13 @@ extension Stage {
       trial.boot(trial.nodes.filter { !trial.isUp[$0] })
     }
     try cluster.awaitLeader()
-    try clients.close()
-    try clients.requireCompletedPut()
-    // A leader falls right after it has begun, and comes back. What it committed with one other, it holds without that one.
+    try clients.readAllAndCheck()
+    try clients.checker.requireCompletedPut()
+    // A leader crashes right after its election. It must keep what it committed with one follower, without that follower.
     let first = try cluster.awaitLeader()
     trial.crash(first)
     let others = trial.nodes.filter { $0 != first }
-    let second = try cluster.awaitNewLeader(among: others, after: cluster.term(first))
+    let second = try cluster.checker.awaitNewLeader(among: others, after: cluster.term(first))
     try trial.advance(milliseconds: 200)
     trial.crash(second)
     trial.isolate(others.filter { $0 != second })
@@ -169,19 +164,20 @@ extension Stage {
   private static let stale = Scenario(
     "1E.stale", "reads at an old leader as a new one writes, with clock drift", points: 4,
     seeds: 150,
-    program: "key-value", clusterSizes: [3, 5]
+    program: "key-value", clusterSizes: [3, 5], recovers: false
   ) { trial in
-    let cluster = RaftCluster(trial, in: .keyValueService)
-    trial.boot(trial.nodes)
-    let clients = KeyValueClients(cluster, ClientBehaviour(clients: 2, keys: 1, patienceMilliseconds: 5_000))
-    clients.isClosing = true
+    let clients = KeyValueClients(trial, ClientBehaviour(clients: 2, keys: 1, patienceMilliseconds: 5_000))
+    return clients
+  } script: { trial, clients in
+    let cluster = clients.cluster
+    clients.startsOperations = false
     if trial.isExtended {
       try clients.readWhileOldRepliesArrive()
-      try clients.requireCompletedPut()
+      try clients.checker.requireCompletedPut()
       return try trial.always {
         try cluster.endFaults()
         try cluster.awaitLeader()
-        try clients.close()
+        try clients.readAllAndCheck()
       }
     }
     for round in 0..<7 {
@@ -225,7 +221,7 @@ extension Stage {
       }
     }
     try cluster.awaitLeader()
-    try clients.close()
+    try clients.readAllAndCheck()
   }
   .extended(oneIn: 6, clusterSizes: [3, 4, 5])
   .reaching("an old leader gets a read after a new leader has completed a write")
@@ -233,11 +229,12 @@ extension Stage {
   private static let deposed = Scenario(
     "1E.deposed", "an isolated leader steps down and replies to its clients", points: 3,
     bound: "within \(RaftBounds.stepDownMilliseconds) ms",
-    program: "key-value", clusterSizes: [3, 4, 5]
+    program: "key-value", clusterSizes: [3, 4, 5], recovers: false
   ) { trial in
-    let cluster = RaftCluster(trial, in: .keyValueService)
-    trial.boot(trial.nodes)
-    let clients = KeyValueClients(cluster, ClientBehaviour(clients: 4, keys: 2, patienceMilliseconds: 30_000))
+    let clients = KeyValueClients(trial, ClientBehaviour(clients: 4, keys: 2, patienceMilliseconds: 30_000))
+    return clients
+  } script: { trial, clients in
+    let cluster = clients.cluster
     try cluster.awaitLeader()
     try clients.work(untilAnswered: 10)
     let old = try cluster.awaitLeader()
@@ -245,74 +242,48 @@ extension Stage {
     try clients.work(milliseconds: 20)
     guard cluster.isLeader(old) else { throw NotExercised("the leader changed unexpectedly") }
     cluster.separateFromMajority(old)
-    for number in 0..<4 where clients.isResting(number) {
+    for number in 0..<4 where clients.pool.operation(of: number) == nil {
       clients.open(number.isMultiple(of: 2) ? .append("k0", "+\(number)") : .get("k1"), by: number)
     }
-    clients.isClosing = true
-    let limit = RaftBounds.stepDownMilliseconds
-    let waiting = { clients.waiting(at: old) }
-    let hasStopped = try trial.advance(
-      until: {
-        try clients.hearAnswers()
-        return !cluster.isLeader(old) && waiting() == 0
-      }, withinMilliseconds: limit)
-    guard hasStopped else {
-      let unanswered = clients.unanswered(at: old)
-      throw Violation(
-        cluster.isLeader(old) ? .leaderWithoutMajorityStepsDown : .deposedLeaderReplies,
-        seen: cluster.isLeader(old)
-          ? """
-          n\(old) has not heard from a majority for \(limit) ms, but is still leader of term \(cluster.term(old)). \
-          Requests still waiting for a reply: \(waiting()).
-          """
-          : """
-          n\(old) has not heard from a majority for \(limit) ms. It stepped down, but did not reply to \
-          \(list(unanswered.map(\.requestText))).
-          """,
-        subjects: cluster.isLeader(old) ? [] : unanswered.prefix(1).map { Subject(.key, $0.input.key) },
-        nodes: [NodeID(old)], witnesses: unanswered.map(\.witness))
-    }
+    clients.startsOperations = false
+    try clients.checker.requireStepDownAndReplies(of: old, handlingReplies: clients.handleEvents)
     trial.heal()
     try cluster.awaitLeader()
-    try clients.close()
+    try clients.readAllAndCheck()
   }
 
   private static let snapshots = Scenario(
     "1E.snapshots", "values and sessions survive restarts from snapshots", points: 3,
     program: "key-value",
-    clusterSizes: [3]
+    clusterSizes: [3], recovers: false
   ) { trial in
-    let cluster = RaftCluster(trial, in: .keyValueService)
-    trial.boot(trial.nodes)
-    try cluster.awaitLeader()
     let clients = KeyValueClients(
-      cluster, ClientBehaviour(clients: 4, keys: 3, patienceMilliseconds: 400, restMilliseconds: 0...2))
+      trial, ClientBehaviour(clients: 4, keys: 3, patienceMilliseconds: 400, restMilliseconds: 0...2))
+    return clients
+  } script: { trial, clients in
+    let cluster = clients.cluster
+    try cluster.awaitLeader()
     for _ in 0..<3 {
       let leader = try cluster.awaitLeader()
-      // This client's answer is lost, and it asks again only when everyone has forgotten what is not in a snapshot.
-      let request = clients.whisper(.append("k0", "!"), to: leader)
+      // This client's answer is lost, and it asks again only when all nodes have only their snapshots of it.
+      let request = clients.sendAndLoseReply(.append("k0", "!"), to: leader)
       try clients.work(untilAnswered: 3 * RaftBounds.compactionEntries)
       for node in trial.nodes { trial.crash(node) }
       try trial.advance(milliseconds: trial.choices.next(in: 1...300))
       trial.boot(trial.nodes)
-      try clients.repeatAloud(request, to: try cluster.awaitLeader())
+      try clients.retry(request, at: try cluster.awaitLeader())
       try clients.work(untilAnswered: 10)
     }
-    try clients.close()
-    try cluster.requireSnapshots()
-    try cluster.requireCompactLogs()
+    try clients.readAllAndCheck()
+    try cluster.checker.requireSnapshots()
+    try cluster.checker.requireCompactLogs()
   }
 
   private static let chaos = Scenario(
     "1E.chaos", "long histories under all kinds of faults", points: 4, seeds: 100, program: "key-value",
-    clusterSizes: [3, 5]
-  ) { trial in
-    let cluster = RaftCluster(trial, in: .keyValueService)
-    trial.boot(trial.nodes)
-    let swarm = Swarm(trial)
-    let clients = KeyValueClients(cluster, ClientBehaviour(swarm))
-    try clients.endureFaults(swarm, rounds: 20)
-  }
+    clusterSizes: [3, 5], faultRounds: 20,
+    workload: { KeyValueClients($0, ClientBehaviour(Swarm($0))) }
+  )
   .extended(oneIn: 6, clusterSizes: [3, 4, 5, 6])
 }
 

@@ -59,6 +59,13 @@ package final class ClientPool<Details> {
     return current.count - 1
   }
 
+  /// Removes the client that was added last. It must be waiting for nothing.
+  package func removeLastClient() {
+    let waiting = current.removeLast()
+    precondition(waiting == nil)
+    restsUntil.removeLast()
+  }
+
   /// The operation that a client waits for.
   package func operation(of client: Int) -> ClientOperation<Details>? { current[client] }
 

@@ -4,7 +4,6 @@ import Runner
 extension KeyValueClients {
   /// Reads at a replaced leader that still receives replies to its old heartbeats, so that check-quorum does not stop it.
   func readWhileOldRepliesArrive() throws {
-    let trial = cluster.trial
     turn(0, to: try cluster.awaitLeader())
     try perform(.put("k0", "before"), by: 0)
     let old = try cluster.awaitLeader()

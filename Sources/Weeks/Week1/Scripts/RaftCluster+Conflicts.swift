@@ -25,7 +25,7 @@ extension RaftCluster {
   /// A follower that has the snapshot's last entry need not install it, so there may be no `.restored` to look for.
   func observeSnapshotBeforeConflict() {
     let commit = RaftStatus.Field.commitIndex.rawValue
-    claimChanged = { [unowned self] node, before, after in
+    checker.statusChanged = { [unowned self] node, before, after in
       guard after[commit] > before[commit], lastIndex(node) > commitIndex(node),
         let leader = trial.nodes.first(where: { isLeader($0) && term($0) == term(node) }),
         commitIndex(node) == snapshotIndex(leader),

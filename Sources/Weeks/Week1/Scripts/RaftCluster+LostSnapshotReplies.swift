@@ -5,7 +5,8 @@ import Runner
 extension RaftCluster {
   /// Loses a returning follower's replies from its second one on, so that it may hear nothing but the leader's snapshot.
   func loseReplies(of follower: Int, to leader: Int) throws {
-    var (heardMicroseconds, campaignMicroseconds) = (0, Int?.none)
+    var heardMicroseconds = 0
+    var campaignMicroseconds: Int?
     let campaigns = StatusCondition(
       field: RaftStatus.Field.role.rawValue, .became, RaftState.Role.candidate.rawValue)
     let watches = [
@@ -26,15 +27,7 @@ extension RaftCluster {
       withinMilliseconds: RaftBounds.longestElectionTimeoutMilliseconds)
     for watch in watches { trial.unwatch(watch) }
     trial.setAllLinks(LinkProfile())
-    // No election timeout is as short as the shortest heartbeat interval.
-    guard let silence = campaignMicroseconds.map({ ($0 - heardMicroseconds) / 1_000 }),
-      silence < RaftBounds.heartbeatMilliseconds.lowerBound
-    else { return }
-    throw Violation(
-      .healthyLeaderStaysLeader.headed(
-        "The leader's requests reset the election timer",
-        rule: "Every request from the leader, InstallSnapshot included, must reset the election timer."),
-      seen: "n\(follower) started an election only \(silence) ms after it heard from the leader n\(leader).",
-      nodes: [NodeID(follower), NodeID(leader)])
+    guard let campaignMicroseconds else { return }
+    try checker.requireTimerReset(at: follower, by: leader, silence: (campaignMicroseconds - heardMicroseconds) / 1_000)
   }
 }

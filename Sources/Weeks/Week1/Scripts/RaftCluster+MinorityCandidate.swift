@@ -22,19 +22,9 @@ extension RaftCluster {
     trial.setAllLinks(LinkProfile(duplicationPartsPerMillion: 1_000_000))
     // A pre-vote that began before the partition may still succeed.
     try trial.pass(milliseconds: timeout)
-    let highest = minority.map(term).max() ?? 0
-    var riser: Int? { minority.first { term($0) > highest } }
-    _ = try trial.advance(until: { riser != nil }, withinMilliseconds: timeout)
-    if let riser {
-      throw Violation(
-        .noElectionWithoutSuccessfulPreVote,
-        seen: """
-          Every election needs a new pre-vote from a majority. n\(riser) could reach only \(minority.count) of \
-          \(trial.nodeCount) nodes, but raised its term to \(term(riser)).
-          """,
-        nodes: [NodeID(riser)])
-    }
-    trial.endFaults(restart: trial.restartCrashedNodes)
+    try checker.requireSteadyTerms(in: minority, forMilliseconds: timeout)
+    trial.healNetwork()
+    trial.restartCrashedNodes()
     try agree()
   }
 }

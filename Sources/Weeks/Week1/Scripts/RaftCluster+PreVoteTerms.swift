@@ -24,6 +24,6 @@ extension RaftCluster {
     trial.heal()
     trial.boot(old)
     try agree(among: [old, survivor])
-    try calm()
+    try recover()
   }
 }

@@ -39,7 +39,7 @@ extension RaftCluster {
       let leader = try awaitLeader()
       let term = term(leader)
       trial.crash(leader)
-      _ = try awaitNewLeader(among: trial.nodes.filter { $0 != leader }, after: term)
+      _ = try checker.awaitNewLeader(among: trial.nodes.filter { $0 != leader }, after: term)
     }
   }
 }

@@ -3,6 +3,42 @@ import Runner
 
 /// Building blocks of adaptive scripts. They require nothing, because a correct design may not follow them.
 extension RaftCluster {
+  func setClocks(of nodes: [Int], driftPartsPerMillion drift: Int) {
+    for node in nodes {
+      trial.command(.setClock(node: node, driftPartsPerMillion: drift, wallOffsetMicroseconds: 0))
+    }
+  }
+
+  /// Crashes `rival`, and lets a node lead instead. The others have slow clocks and hear only that node, so it campaigns
+  /// first. Afterwards their clocks hardly run, and the network is healed.
+  func letLead(_ node: Int, insteadOf rival: Int) throws {
+    let others = trial.nodes.filter { $0 != node && $0 != rival }
+    // Not slower: a node that has just heard a leader may refuse its vote for that long (thesis, 4.2.3).
+    setClocks(of: others, driftPartsPerMillion: -500_000)
+    try trial.advance(milliseconds: 20)
+    trial.crash(rival)
+    trial.isolate(Array(trial.nodes))
+    for other in others {
+      trial.command(.cut(from: node, to: other, false))
+      trial.command(.cut(from: other, to: node, false))
+    }
+    _ = try trial.advance(until: { self.isLeader(node) }, withinMilliseconds: 4_000)
+    setClocks(of: others, driftPartsPerMillion: -990_000)
+    trial.heal()
+  }
+
+  /// Whether a node that is cut off campaigns in newer terms. With pre-vote it does not (thesis, 9.6).
+  func campaignsAlone() throws -> Bool {
+    let leader = try awaitLeader()
+    let away = trial.choices.element(of: trial.nodes.filter { $0 != leader })
+    let term = term(away)
+    trial.isolate([away])
+    defer { trial.heal() }
+    return try trial.advance(
+      until: { self.term(away) > term }, withinMilliseconds: 2 * RaftBounds.longestElectionTimeoutMilliseconds
+    )
+  }
+
   /// Almost stops the clocks of some nodes, so that they reply but start no election. All other clocks run normally.
   func stopClocks(of nodes: [Int]) {
     setClocks(of: trial.nodes.filter { !nodes.contains($0) }, driftPartsPerMillion: 0)
@@ -41,7 +77,7 @@ extension RaftCluster {
   /// Ends a script at any point, and requires progress.
   func endScript() throws {
     stopClocks(of: [])
-    try calm()
+    try recover()
   }
 
   /// Enough for the slowest heartbeat and its reply.
@@ -50,7 +86,7 @@ extension RaftCluster {
 
   /// The term of an entry in a node's log; nil if the log ends before it.
   func entryTerm(_ node: Int, at index: Int) -> Int? {
-    let log = safety.logs[NodeID(node).index]
+    let log = checker.safety.logs[NodeID(node).index]
     return log.indices.contains(index - 1) ? log[index - 1].term : nil
   }
 }

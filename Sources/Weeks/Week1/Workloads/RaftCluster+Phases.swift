@@ -29,16 +29,28 @@ enum RaftStage {
   }
 }
 
-extension RaftCluster: StageDriver {
-  func takeOver() throws {
-    try endureFaults(rounds: 8)
-    try trial.always {
-      try endFaults()
-      try requireSettling()
-      try requireProgress(commands: 2)
-      if stage != .leaderElection { try requireAnswers() }
-      if stage == .logCompaction { try requireCompactLogs() }
+extension RaftCluster {
+  func continueScript() throws { try injectFaults(rounds: 8) }
+
+  /// Ends the faults, and lets the last delayed message arrive.
+  func endFaults() throws {
+    trial.healNetwork()
+    trial.restartCrashedNodes()
+    try trial.advance(milliseconds: 1_300)
+    trial.restartCrashedNodes()
+  }
+
+  func requireGoals() throws {
+    guard trial.handOver != nil else {
+      if stage == .leaderElection { return try requireProgress(commands: 0) }
+      if trial.isComposed { try requireSettling() }
+      return try agree(on: 2)
     }
+    // The script's own checks were skipped, so all those of the stage take their place.
+    try requireSettling()
+    try requireProgress(commands: 2)
+    if stage != .leaderElection { try requireAnswers() }
+    if stage == .logCompaction { try checker.requireCompactLogs() }
   }
 
   /// Each node's state is checked when it restarts, and it must apply every entry again before it can apply a new one.
@@ -47,7 +59,7 @@ extension RaftCluster: StageDriver {
     let isWhole = trial.lostNodes.isEmpty && !hasLongBacklog
     if checksResending, isWhole, swarm.samples("resending", oneIn: 4) { try requireNoResending() }
     guard stage.isDurable else { return }
-    try trial.restartForAudit(survivors)
+    try trial.restartForAudit(trial.survivors)
     if !hasLongBacklog { try requireProgress(commands: 1) }
     if checksMembershipChange, isWhole, swarm.samples("change", oneIn: 4) { try requireMembershipChange() }
     if stage == .logCompaction, isWhole, swarm.samples("discarding", oneIn: 8) {

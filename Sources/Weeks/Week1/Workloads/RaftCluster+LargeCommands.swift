@@ -10,7 +10,8 @@ extension RaftCluster {
   /// Requires the leader to stop sending a command once every follower has it.
   func requireNoResending() throws {
     try trial.endScript()
-    trial.endFaults(restart: trial.restartCrashedNodes)
+    trial.healNetwork()
+    trial.restartCrashedNodes()
     try agree()
     let leader = try awaitLeader()
     let leaderTerm = term(leader)
@@ -35,21 +36,13 @@ extension RaftCluster {
       }
       // Together, these are more entries than any node may keep.
       for _ in 0..<4 { try burst(RaftBounds.mostAppliedEntries / 4 + 2, among: others) }
-      try requireCompactLogs()
+      try checker.requireCompactLogs()
       try trial.require(
         value, goneFromDisksOf: others, withinMilliseconds: RaftBounds.progressSeconds * 1_000,
         citing: .logIsCompacted.headed("Compacted entries leave the disk"))
       return commands
     }
     try agree()
-    // A node can output `.restored` at any time, so the snapshot must have replaced these very entries.
-    guard let index = commands.compactMap({ indices[$0] }).min(),
-      !skippedEntries.contains(where: { $0.node == away && $0.indices.contains(index) })
-    else { return }
-    throw Violation(
-      .snapshotsAreSent,
-      seen:
-        "n\(away) was down while the others compacted entry \(index), but later applied it instead of a snapshot.",
-      subjects: [Subject(.entry, index)], nodes: [NodeID(away), NodeID(leader)])
+    try checker.requireSnapshot(at: away, from: leader, replacing: commands)
   }
 }

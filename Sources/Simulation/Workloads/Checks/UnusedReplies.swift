@@ -2,7 +2,7 @@ import Checkers
 
 /// The successful replies that no client acted on, because they were lost or late. They must be true all the same.
 package struct UnusedReplies {
-  /// An operation of the key-value service.
+  /// An operation of a key-value service.
   package typealias Entry = Operation<KeyValueInput, KeyValueOutput>
 
   private var replies: [(index: Int, output: KeyValueOutput, microseconds: Int)] = []

@@ -1,26 +1,27 @@
 import Checkers
 import LabKit
+import Workloads
 
 /// Finds the node and the entry at which a cluster stopped making progress.
-extension RaftCluster {
+extension RaftChecker {
   /// The nodes, with their leader first.
-  func leaderFirst(_ nodes: some Sequence<Int>) -> [NodeID] {
+  func leaderFirst(_ nodes: some Sequence<Int>) -> [Int] {
     let nodes = Array(nodes)
     let leader = leader(among: nodes)
-    return (nodes.filter { $0 == leader } + nodes.filter { $0 != leader }).map { NodeID($0) }
+    return nodes.filter { $0 == leader } + nodes.filter { $0 != leader }
   }
 
   /// The node that has applied the least, and then the leader. The leader wins a tie.
-  func stalledNodes(among nodes: some Sequence<Int>) -> [NodeID] {
+  func stalledNodes(among nodes: some Sequence<Int>) -> [Int] {
     let ordered = leaderFirst(nodes)
-    guard let slowest = ordered.min(by: { appliedTo[$0.number] < appliedTo[$1.number] }) else { return [] }
+    guard let slowest = ordered.min(by: { appliedTo[$0] < appliedTo[$1] }) else { return [] }
     return [slowest] + ordered.prefix(1).filter { $0 != slowest }
   }
 
   /// The first committed entry that the slowest node lacks, or else the next one that it must apply.
   func stalledEntry(among nodes: some Sequence<Int>) -> [Subject] {
     stalledNodes(among: nodes).prefix(1).map {
-      Subject(.entry, safety.firstMissingIndex(on: $0) ?? appliedTo[$0.number] + 1)
+      Subject(.entry, safety.firstMissingIndex(on: NodeID($0)) ?? appliedTo[$0] + 1)
     }
   }
 
@@ -29,13 +30,12 @@ extension RaftCluster {
     for node in nodes where term(node) == earlierTerms[node] {
       for peer in nodes
       where earlierTerms[peer] > term(node) && term(peer) > term(node) && (isLeader(node) || isLeader(peer)) {
-        return Violation(
-          .termsConverge,
-          seen: """
+        return violation(
+.termsConverge,
+"""
             n\(node) stayed in term \(term(node)) for \(seconds) s without new faults, although n\(peer) had a \
             higher term. Nodes: \(describe(nodes))
-            """,
-          nodes: [NodeID(node), NodeID(peer)])
+            """, at: [node, peer])
       }
     }
     return nil
@@ -45,13 +45,12 @@ extension RaftCluster {
   func notApplied(_ commands: [UInt64], by nodes: [Int], withinMilliseconds limit: Int) -> Violation {
     let behind = nodes.filter { node in !commands.contains { hasApplied(node, $0) } }
     guard let laggard = behind.first, behind.count < nodes.count else {
-      return Violation(
-        .noProgressNoCommandIsApplied,
-        seen: """
+      return violation(
+.noProgressNoCommandIsApplied,
+"""
           Within \(limit / 1_000) s without new faults, no newly proposed command was applied by all of \
           these nodes: \(describe(nodes))
-          """,
-        subjects: stalledEntry(among: leader(among: nodes).map { [$0] } ?? []), nodes: leaderFirst(nodes))
+          """, about: stalledEntry(among: leader(among: nodes).map { [$0] } ?? []), at: leaderFirst(nodes))
     }
     let missing = safety.firstMissingIndex(on: NodeID(laggard))
     var seen: Text = """
@@ -71,8 +70,7 @@ extension RaftCluster {
       ? .committedEntriesAreApplied.headed(
         "No progress: the leader applies nothing new", rule: Requirement.noProgressNoCommandIsApplied.sentence
       ) : .committedEntriesAreApplied
-    return Violation(
-      missing == nil ? unapplied : .followersApplyCommands, seen: seen,
-      subjects: stalledEntry(among: [laggard]), nodes: [NodeID(laggard)] + leaderFirst(others))
+    return violation(
+missing == nil ? unapplied : .followersApplyCommands, seen, about: stalledEntry(among: [laggard]), at: [laggard] + leaderFirst(others))
   }
 }

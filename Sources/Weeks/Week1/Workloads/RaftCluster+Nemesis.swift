@@ -4,7 +4,8 @@ import Workloads
 
 extension RaftCluster {
   /// A nemesis that aims at the leader, and follows up on elections, snapshots and membership changes.
-  func nemesis(_ swarm: Swarm) -> Nemesis {
+  func makeNemesis() -> Nemesis {
+    let swarm = Swarm(trial)
     let nodes = Array(trial.nodes)
     let nemesis = Nemesis(swarm, FaultTargets(crashable: stage.isDurable ? nodes : [], connected: nodes))
     nemesis.preferredVictim = { self.leader(among: nodes) }
@@ -82,15 +83,16 @@ extension RaftCluster {
   }
 
   /// Proposes commands to every leader while the nemesis runs. In 1F, it also asks for transfers and membership changes.
-  func endureFaults(rounds: Int) throws {
-    let (swarm, usual) = (Swarm(trial), stage.maxProposals)
+  func injectFaults(rounds: Int) throws {
+    let swarm = Swarm(trial)
+    let usual = stage.maxProposals
     let limit = swarm.setting("proposals", usual, or: min(1, usual), 2 * usual)
-    let nemesis = nemesis(swarm)
+    let nemesis = makeNemesis()
     var bursts = swarm.shapeHas("bursts") ? stage.maxBursts : 0
     let asksAnyNode = stage != .leaderElection && swarm.shapeHas("proposals-to-any-node")
     try nemesis.run(rounds: rounds, milliseconds: 5...400) { milliseconds in
       proposeToLeaders(trial.choices.next(in: 0...limit))
-      if bursts > 0, let leader = leader(among: survivors), trial.choices.chance(partsPerMillion: 300_000) {
+      if bursts > 0, let leader = leader(among: trial.survivors), trial.choices.chance(partsPerMillion: 300_000) {
         bursts -= 1
         if nemesis.disturbsNetwork, trial.choices.chance(partsPerMillion: 700_000) {
           isolateUntilRepaired(leader, by: nemesis)
@@ -98,7 +100,7 @@ extension RaftCluster {
         for _ in 0..<trial.choices.next(in: 30...100) { propose(to: leader) }
       }
       if stage == .administration { administerAtRandom(swarm) }
-      if asksAnyNode { try requireAnswer(from: trial.choices.next(in: trial.nodes)) }
+      if asksAnyNode { try checker.requireReply(toProposal: proposeForReply(to: trial.choices.next(in: trial.nodes))) }
       try trial.advance(milliseconds: milliseconds * slowness)
     }
   }

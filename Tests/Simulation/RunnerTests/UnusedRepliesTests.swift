@@ -1,6 +1,6 @@
 import Checkers
 import Testing
-import Week1
+import Workloads
 
 struct UnusedRepliesTests {
   private let history: [UnusedReplies.Entry] = [
