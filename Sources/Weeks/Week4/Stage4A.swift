@@ -15,13 +15,12 @@ extension Stage {
   private static let trip = Scenario(
     "4A.trip", "five consecutive failures open that service's breaker", points: 2,
     bound: "reject immediately when open; time out after \(notes.timeoutMilliseconds) ms", program: "breaker",
-    clusterSizes: [1]
-  ) { trial in
-    let clients = CallerClients(trial, notes)
-    try clients.start()
+    clusterSizes: [1],
+    workload: { CallerClients($0, notes) }
+  ) { _, clients in
     try clients.work(rounds: 60)
-    try clients.close()
-    try clients.requireOpenings()
+  } epilogue: { _, clients in
+    try clients.checker.requireOpenings()
   }
 
   private static let probe = Scenario(
@@ -31,11 +30,12 @@ extension Stage {
     clusterSizes: [1]
   ) { trial in
     let clients = CallerClients(trial, BreakerSettings(probes: trial.choices.next(in: 1...3)))
+    return clients
+  } script: { _, clients in
     clients.load = .init(failsPercent: (sick: 90, well: 30), burst: 1...8, longRestPercent: 20)
-    try clients.start()
     try clients.work(rounds: 80)
-    try clients.close()
-    try clients.requireOpenings(2)
+  } epilogue: { _, clients in
+    try clients.checker.requireOpenings(2)
   }
 
   private static let late = Scenario(
@@ -47,47 +47,37 @@ extension Stage {
       BreakerSettings(
         limit: .inARow(trial.choices.next(in: 3...5)), openMilliseconds: trial.choices.next(in: 200...600),
         probes: trial.choices.next(in: 1...2), timeoutMilliseconds: 3_000, slowMilliseconds: 3_000))
+    return clients
+  } script: { _, clients in
     clients.load = .init(
       failsPercent: (sick: 80, well: 25), lateFailurePercent: 10, burst: 2...8, longRestPercent: 5,
       quickMilliseconds: nil)
-    try clients.start()
     try clients.work(rounds: 80)
-    try clients.close()
-    try clients.requireOpenings(lateOutcomes: 1)
+  } epilogue: { _, clients in
+    try clients.checker.requireOpenings(lateOutcomes: 1)
   }
 
   private static let share = Scenario(
     "4A.share", "a failure rate opens the breaker; slow calls are failures", points: 2,
     bound: "follow the configured thresholds and timeouts", program: "breaker", clusterSizes: [1]
   ) { trial in
-    if trial.isComposed { return try shareWithDrawnSettings(trial) }
-    let clients = CallerClients(trial, settings(isShare: true, trial))
-    clients.load = .init(failsPercent: (sick: 60, well: 15), slowPercent: 15, burst: 1...6)
-    try clients.start()
-    try clients.work(rounds: 100)
-    try clients.close()
-    try clients.requireOpenings()
+    CallerClients(trial, trial.isComposed ? BreakerSettings(Swarm(trial), isShare: true) : settings(isShare: true, trial))
+  } script: { trial, clients in
+    trial.cancelHandOver()
+    clients.load = trial.isComposed ? .init(Swarm(trial), for: clients.settings) : .init(failsPercent: (sick: 60, well: 15), slowPercent: 15, burst: 1...6)
+    try clients.work(rounds: trial.isComposed ? 120 : 100)
+  } epilogue: { trial, clients in
+    if !trial.isComposed { try clients.checker.requireOpenings() }
   }.composed(oneIn: 2)
-
-  private static func shareWithDrawnSettings(_ trial: Trial) throws {
-    let settings = BreakerSettings(Swarm(trial), isShare: true)
-    let clients = CallerClients(trial, settings)
-    clients.load = .init(Swarm(trial), for: settings)
-    try clients.start()
-    try clients.work(rounds: 120)
-    try clients.close()
-  }
 
   private static let clock = Scenario(
     "4A.clock", "the wall clock jumps forward and backward", points: 1,
     bound: "measure time with the monotonic clock",
-    program: "breaker", clusterSizes: [1]
-  ) { trial in
-    let clients = CallerClients(trial, BreakerSettings(slowMilliseconds: 200))
-    trial.register(clients)
+    program: "breaker", clusterSizes: [1],
+    workload: { CallerClients($0, BreakerSettings(slowMilliseconds: 200)) }
+  ) { trial, clients in
     clients.load.longRestPercent = 10
     clients.load.slowPercent = 10
-    try clients.start()
     try clients.work(rounds: 80) {
       let seconds = trial.choices.next(in: -200...200)
       guard trial.choices.chance(partsPerMillion: 300_000) else { return }
@@ -95,8 +85,8 @@ extension Stage {
         .setClock(
           node: CallerClients.caller, driftPartsPerMillion: 0, wallOffsetMicroseconds: seconds * 1_000_000))
     }
-    try clients.close()
-    try clients.requireOpenings()
+  } epilogue: { _, clients in
+    try clients.checker.requireOpenings()
   }.composed()
 
   private static let chaos = Scenario(
@@ -105,16 +95,16 @@ extension Stage {
   ) { trial in
     let isShare = trial.choices.chance(partsPerMillion: 500_000)
     let clients = CallerClients(trial, settings(isShare: isShare, trial))
-    trial.register(clients)
-    if trial.isComposed { return try clients.start() }
+    return clients
+  } script: { trial, clients in
+    if trial.isComposed { return }
     let swarm = Swarm(trial)
     clients.load = .init(
       failsPercent: (sick: swarm.setting("failures", 70, or: 100), well: 15),
       slowPercent: swarm.rate("slow-calls", 10, or: 40), burst: swarm.setting("burst", 1...8, or: 1...2),
       longRestPercent: 15,
       quickMilliseconds: nil)
-    clients.areLinksOrdinary = false
-    try clients.start()
+    clients.checker.areLinksOrdinary = false
     trial.setAllLinks(swarm.link())
     for rounds in [5, 45, 50] {
       try clients.work(rounds: rounds)
@@ -124,7 +114,6 @@ extension Stage {
     }
     if trial.isExtended { try clients.endureLastingFaults(swarm) }
     try clients.work(rounds: 10)
-    try clients.close()
   }.extended().composed(oneIn: 2)
 
   /// Any settings of a kind.

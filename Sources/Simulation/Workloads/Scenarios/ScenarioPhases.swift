@@ -34,8 +34,7 @@ package struct ScenarioPhases<Load: Workload>: Sendable {
   package func run(_ load: Load) throws {
     let trial = load.trial
     precondition(trial.handOver == nil)
-    for invariant in load.invariants { trial.observe(invariant.detail, invariant.check) }
-    try load.start()
+    try load.begin()
     let hasHandedOver = try trial.allowingHandOver {
       try script(trial, load)
       if faultRounds > 0 { try load.injectFaults(rounds: faultRounds) }
@@ -72,5 +71,27 @@ extension Scenario {
       id, title, points: points, bound: bound, seeds: seeds, program: program, clusterSizes: clusterSizes,
       spareNodes: spareNodes, isScattered: isScattered, isShrunk: isShrunk, pool: pool
     ) { try phases.run(workload($0)) }
+  }
+}
+
+extension Workload {
+  /// Lets the invariants watch, and starts the nodes.
+  fileprivate func begin() throws {
+    for invariant in invariants { trial.observe(invariant.detail, invariant.check) }
+    try start()
+  }
+}
+
+extension SuiteRunner {
+  /// Starts a workload for a chart, which `look` drives and measures. The invariants hold, but there are no goals and no audit.
+  package func observe<Load: Workload, Value: Sendable>(
+    _ name: String, program: String, nodes: Int = 1, workload: @escaping @Sendable (Trial) throws -> Load,
+    _ look: @escaping @Sendable (Trial, Load) throws -> Value
+  ) -> Observation<Value> {
+    observe(name, program: program, nodes: nodes) { trial in
+      let load = try workload(trial)
+      try load.begin()
+      return try look(trial, load)
+    }
   }
 }

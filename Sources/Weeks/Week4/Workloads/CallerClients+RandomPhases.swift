@@ -2,12 +2,12 @@ import LabKit
 import Runner
 import Workloads
 
-extension CallerClients: StageDriver {
+extension CallerClients {
   /// Runs short phases with drawn settings and loads. Calls are in flight whenever the settings change or the caller restarts.
-  func takeOver() throws {
+  func continueScript() throws {
     let swarm = Swarm(trial)
     if swarm.shapeHas("unreliable-links") {
-      areLinksOrdinary = false
+      checker.areLinksOrdinary = false
       trial.setAllLinks(swarm.link())
     }
     for phase in 1...6 {
@@ -19,13 +19,9 @@ extension CallerClients: StageDriver {
       if trial.chance(percent: 30) { try restartCaller() }
       try use(trial.chance(percent: 35) ? settings : BreakerSettings(Swarm(trial, phase: phase)))
     }
-    if trial.isExtended, !areLinksOrdinary { try endureLastingFaults(swarm) }
+    if trial.isExtended, !checker.areLinksOrdinary { try endureLastingFaults(swarm) }
     try work(rounds: 15)
-    try close()
   }
-
-  /// A caller has no durable state.
-  func audit() {}
 }
 
 extension BreakerSettings {
