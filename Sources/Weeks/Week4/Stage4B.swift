@@ -13,6 +13,8 @@ extension Stage {
 
   private static let direct = [ProxyClients.front]
   private static let chain = ProxyClients.chain
+  /// The back proxy's longest backoff in 4B.jitter, in milliseconds. It lets many retries take little time.
+  private static let shortBackoff: Int = 40
 
   private static let deadline = Scenario(
     "4B.deadline", "each call has a deadline that is propagated to the service",
@@ -24,8 +26,9 @@ extension Stage {
     settings.permits = trial.choices.next(in: 1...3)
     settings.places = trial.choices.next(in: 0...6)
     let clients = ProxyClients(trial, settings)
-    try clients.startWithModelIfComposed()
-    // The driver needs retries, which come later in the stage.
+    return clients
+  } script: { trial, clients in
+    // The random phases need retries, which come later in the stage.
     trial.cancelHandOver()
     for _ in 0..<60 {
       let service = trial.choices.next(in: 0...1)
@@ -46,20 +49,17 @@ extension Stage {
       if trial.isComposed, trial.chance(percent: 20) { trial.jumpWallClock(of: clients.directRoute[0]) }
       try trial.advance(milliseconds: rest)
     }
-    guard trial.isComposed else { return try clients.closeInCalm() }
-    try clients.settle(milliseconds: 2_000)
-    try clients.requireCapacity()
+    if trial.isComposed { try clients.settle(milliseconds: 2_000) }
   }.composed()
 
   private static let retry = Scenario(
     "4B.retry", "one attempt in ten fails; not every call is safe to retry",
     points: 3,
     bound: "answer at least \(ProxyBounds.answeredPercent)% of the calls that can succeed with retries",
-    program: "proxy", clusterSizes: [2]
-  ) { trial in
-    let settings = ProxySettings()
-    let clients = ProxyClients(trial, settings)
-    try clients.startWithModelIfComposed()
+    program: "proxy", clusterSizes: [2], recovers: false,
+    workload: { ProxyClients($0, ProxySettings()) }
+  ) { trial, clients in
+    let settings = clients.settings
     // Two attempts that come to nothing, and the waits for them, take no longer than this.
     var allowance = RetryAllowance(
       reserve: settings.retryReserve, percent: settings.retryPercent, delay: 1_500_000)
@@ -87,107 +87,33 @@ extension Stage {
     }
     try clients.settle(milliseconds: 5_000)
     try trial.always {
-      let attainable = attainable.filter(allowance.covers)
-      let answered = attainable.count { clients.rules.ending(of: $0) == .answered }
-      guard answered * 100 < attainable.count * ProxyBounds.answeredPercent else { return }
-      let names = attainable.filter { clients.rules.ending(of: $0) != .answered }
-      throw clients.broken(
-        .retryableFailuresRetried,
-        """
-        \(attainable.count) calls could have succeeded, with retries where needed, but only \(answered) \
-        did. Unanswered calls include \(names.prefix(3).joined(separator: ", ")).
-        """,
-        clients.directRoute[0], calls: names)
+try clients.checker.requireRetries(of: attainable.filter(allowance.covers), at: clients.directRoute[0])
     }
   }.composed()
 
   private static let jitter = Scenario(
     "4B.jitter", "fifty calls fail at the same instant, then fail again", points: 2,
     bound: "at most \(ProxyBounds.busiestPercent)% of first retries in any 100 ms window",
-    program: "proxy", clusterSizes: [2], isShrunk: false
+    program: "proxy", clusterSizes: [2], isShrunk: false, recovers: false
   ) { trial in
-    if trial.isComposed { return try ProxyClients.requireFullJitter(trial) }
+    if trial.isComposed { return ProxyClients(trial, ProxyClients.backoffSettings(trial)) }
     let settings = ProxySettings(
-      backoffMilliseconds: 2_000, longestBackoffMilliseconds: 3_000, retryReserve: 400, permits: 15,
-      places: 50)
+      backoffMilliseconds: 2_000, longestBackoffMilliseconds: 3_000, retryReserve: 400, permits: 15, places: 50)
     let clients = ProxyClients(trial, settings)
-    // The proxy behind waits for moments only, so that many retries take little time.
-    var hasty = settings
-    (hasty.backoffMilliseconds, hasty.longestBackoffMilliseconds) = (20, 40)
-    try clients.start(back: hasty)
+    clients.settingsByProxy[ProxyClients.back]?.backoffMilliseconds = shortBackoff / 2
+    clients.settingsByProxy[ProxyClients.back]?.longestBackoffMilliseconds = shortBackoff
+    return clients
+  } script: { trial, clients in
+    trial.cancelHandOver()
+    if trial.isComposed { return try clients.failRepeatedly() }
     let names = (0..<50).map { _ in
       clients.ask(
         0, through: direct, within: 60_000,
         manners: [(.fails, milliseconds: 0), (.fails, milliseconds: 0), (.answers, milliseconds: 0)])
     }
     try clients.settle(milliseconds: 20_000)
-    let begun = clients.rules.arrivals(of: names, attempt: 1).filter { $0 < 500_000 }
-    guard begun.count == names.count else {
-      throw clients.broken(
-        .backoffHoldsNoPermit,
-        """
-        \(names.count) simultaneous calls each fail immediately, but only \(begun.count) were attempted \
-        within 500 ms. There are \(settings.permits) permits, and a call must not hold one while it waits \
-        for its retry.
-        """,
-        ProxyClients.front, calls: Array(names.prefix(1)))
-    }
-    let retries = clients.rules.arrivals(of: names, attempt: 2).sorted()
-    guard retries.count == names.count else {
-      throw clients.broken(
-        .retryableFailuresRetried,
-        """
-        \(names.count) calls failed at the same instant, and \(names.count - retries.count) of them were \
-        never retried, although they had time left and the reserve allowed \(settings.retryReserve) \
-        retries.
-        """,
-        ProxyClients.front, calls: names.filter { clients.rules.arrivals(of: [$0], attempt: 2).isEmpty })
-    }
-    let busiest = retries.map { first in retries.count { (first..<first + 100_000).contains($0) } }.max() ?? 0
-    guard busiest * 100 <= ProxyBounds.busiestPercent * retries.count else {
-      throw clients.broken(
-        .retryJitter,
-        """
-        \(names.count) calls failed at the same instant, and \(busiest) of their first retries arrived \
-        within one 100 ms window. Each must wait a random time of up to \(settings.backoffMilliseconds) \
-        ms.
-        """,
-        ProxyClients.front)
-    }
-    let (first, second) = (clients.rules.waits(beforeRetry: 1), clients.rules.waits(beforeRetry: 2))
-    // A message there and back, and the wait for a permit.
-    let slack = 100_000
-    guard let shortest = first.min(), shortest <= settings.backoffMilliseconds * 250 + slack else {
-      throw clients.broken(
-        .fullJitter,
-        """
-        The shortest backoff among \(first.count) first retries was \((first.min() ?? 0) / 1_000) ms. \
-        Choose each backoff at random from the whole range, 0 to \(settings.backoffMilliseconds) ms.
-        """,
-        ProxyClients.front)
-    }
-    guard let longest = first.max(), longest <= settings.backoffMilliseconds * 1_000 + slack else {
-      throw clients.broken(
-        .exponentialBackoff.headed("Backoff stays within its upper limit"),
-        """
-        A first retry arrived \((first.max() ?? 0) / 1_000) ms after the failed attempt, but the first \
-        backoff must be at most \(settings.backoffMilliseconds) ms.
-        """,
-        ProxyClients.front)
-    }
-    guard let longer = second.max(), longer > settings.backoffMilliseconds * 1_000 + slack,
-      longer <= settings.longestBackoffMilliseconds * 1_000 + slack
-    else {
-      throw clients.broken(
-        .exponentialBackoff,
-        """
-        The longest backoff among \(second.count) second retries was \((second.max() ?? 0) / 1_000) ms. \
-        Choose the second backoff at random from 0 to \
-        \(min(2 * settings.backoffMilliseconds, settings.longestBackoffMilliseconds)) ms.
-        """,
-        ProxyClients.front)
-    }
-    try requireJitterAtLongestBackoff(clients, settings)
+try clients.checker.requireSpreadRetries(of: names)
+    try failUntilLongestBackoff(clients)
     // A wait that is doubled as often as this fits no number: the longest wait is all there is to it.
     let (failures, limit) = (70, 15_000)
     let name = clients.ask(
@@ -195,20 +121,11 @@ extension Stage {
       manners: Array(repeating: (Manner.Outcome.fails, milliseconds: 0), count: failures)
         + [(.answers, milliseconds: 0)])
     try clients.settle(milliseconds: limit)
-    guard clients.rules.ending(of: name) == .answered else {
-      throw clients.broken(
-        .retryableFailuresRetried,
-        """
-        \(name) would have succeeded after \(failures) failed attempts. It was not answered, although it \
-        had \(limit / 1_000) s, a backoff of at most \(hasty.longestBackoffMilliseconds) ms and enough \
-        retry budget.
-        """,
-        ProxyClients.back, calls: [name])
-    }
+try clients.checker.requireAnswer(to: name, afterFailures: failures, withinMilliseconds: limit, longestBackoff: shortBackoff)
   }.composed(oneIn: 3)
 
   /// Later retries are spread out too, although their backoff no longer grows.
-  private static func requireJitterAtLongestBackoff(_ clients: ProxyClients, _ settings: ProxySettings) throws
+  private static func failUntilLongestBackoff(_ clients: ProxyClients) throws
   {
     let failures = 5
     let manners = Array(repeating: (Manner.Outcome.fails, milliseconds: 0), count: failures)
@@ -216,33 +133,19 @@ extension Stage {
       clients.ask(0, through: direct, within: 60_000, manners: manners + [(.answers, milliseconds: 0)])
     }
     try clients.settle(milliseconds: 20_000)
-    for retry in 2...failures {
-      let waits = clients.rules.waits(beforeRetry: retry)
-      let busiest = waits.map { first in waits.count { (first..<first + 100_000).contains($0) } }.max() ?? 0
-      guard waits.count >= 50, busiest * 100 > ProxyBounds.busiestPercent * waits.count else { continue }
-      throw clients.broken(
-        .fullJitter,
-        """
-        Before retry \(retry), \(busiest) of \(waits.count) calls waited for the same time, to within 100 \
-        ms. Apply the maximum of \(settings.longestBackoffMilliseconds) ms first, and then draw the wait \
-        from the whole range.
-        """,
-        ProxyClients.front)
-    }
+try clients.checker.requireSpreadWaits(beforeRetries: 2...failures)
   }
 
   private static let budget = Scenario(
     "4B.budget", "a service behind two proxies goes down and recovers", points: 3,
     bound: "at most \(ProxyBounds.attemptsPercent) attempts per 100 calls, through both proxies",
     program: "proxy",
-    clusterSizes: [2]
+    clusterSizes: [2], recovers: false
   ) { trial in
-    let clients = ProxyClients(trial, ProxySettings())
-    if trial.isComposed {
-      try clients.start(testing: ProxyClients.back)
-    } else {
-      try clients.start(frontAttemptMilliseconds: 5_000)
-    }
+    let clients = ProxyClients(trial, ProxySettings(), testing: ProxyClients.back)
+    if !trial.isComposed { clients.settingsByProxy[ProxyClients.front]?.attemptMilliseconds = 5_000 }
+    return clients
+  } script: { trial, clients in
     let outage = trial.choices.element(of: [Manner.Outcome.fails, .isSilent, .isBusy])
     try trial.always {
       // Good times save nothing beyond the reserve.
@@ -251,7 +154,7 @@ extension Stage {
         try trial.advance(milliseconds: 30)
       }
       try clients.settle(milliseconds: 2_000)
-      let before = clients.rules.attempts
+      let before = clients.checker.rules.attempts
       clients.setMood(of: 0, outage)
       var failing: [String] = []
       for _ in 0..<200 {
@@ -259,19 +162,10 @@ extension Stage {
         try trial.advance(milliseconds: trial.choices.next(in: 60...120))
       }
       try clients.settle(milliseconds: 2_000)
-      let attempts = clients.rules.attempts - before
-      guard attempts <= 200 * ProxyBounds.attemptsPercent / 100 else {
-        throw clients.broken(
-          .noRetryAmplification,
-          """
-          During an outage, 200 calls through two proxies may cause at most \
-          \(200 * ProxyBounds.attemptsPercent / 100) attempts, but users received \(attempts). \
-          \(outage.outageDescription).
-          """,
-          ProxyClients.back)
-      }
-      let retried = clients.rules.arrivals(of: failing, attempt: 2).count
-      if retried > 0, retried < clients.rules.arrivals(of: failing, attempt: 1).count {
+      let attempts = clients.checker.rules.attempts - before
+try clients.checker.requireNoAmplification(attempts: attempts, during: outage)
+      let retried = clients.checker.rules.arrivals(of: failing, attempt: 2).count
+      if retried > 0, retried < clients.checker.rules.arrivals(of: failing, attempt: 1).count {
         trial.reachSituation()
       }
       clients.setMood(of: 0, .answers)
@@ -280,11 +174,7 @@ extension Stage {
         return clients.ask(0, through: chain, within: 2_000)
       }
       try clients.settle(milliseconds: 2_000)
-      guard let name = names.first(where: { clients.rules.ending(of: $0) != .answered }) else { return }
-      throw clients.broken(
-        .recoveredServiceAnswers,
-        "The users service has recovered, but \(name) was not answered.",
-        ProxyClients.front, calls: [name])
+try clients.checker.requireAnswersAfterRecovery(to: names)
     }
   }.reaching("the retry budget runs out during an outage").composed(oneIn: 8)
 
@@ -294,10 +184,9 @@ extension Stage {
       per service, at most \(ProxySettings().permits) attempts in flight and \(ProxySettings().places) \
       calls queued
       """,
-    program: "proxy", clusterSizes: [2]
-  ) { trial in
-    let clients = ProxyClients(trial, ProxySettings(attemptMilliseconds: 1_000))
-    try clients.startWithModelIfComposed()
+    program: "proxy", clusterSizes: [2],
+    workload: { ProxyClients($0, ProxySettings(attemptMilliseconds: 1_000)) }
+  ) { trial, clients in
     let direct = clients.directRoute
     for _ in 0..<6 {
       let sick = trial.choices.next(in: 0...1)
@@ -317,31 +206,20 @@ extension Stage {
         try trial.always {
           let well = clients.ask(1 - sick, through: direct, within: 1_000)
           try trial.advance(milliseconds: 60)
-          if calls.contains(where: { clients.rules.ending(of: $0) == .overloaded }) { trial.reachSituation() }
-          guard clients.rules.ending(of: well) != .answered else { return }
-          throw clients.broken(
-            .bulkheadIsolation,
-            """
-            \(ProxyClients.names[1 - sick]) is idle and replies immediately, but \(well) was not answered \
-            within 60 ms. Check whether it waited behind calls to the faulty service, \
-            \(ProxyClients.names[sick]).
-            """,
-            direct[0], calls: [well])
+          if calls.contains(where: { clients.checker.rules.ending(of: $0) == .overloaded }) { trial.reachSituation() }
+try clients.checker.requireIsolation(of: well, from: sick, at: direct[0])
         }
         try trial.offerHandOver()
       }
       try clients.settle(milliseconds: 3_000)
     }
-    try clients.closeInCalm()
   }.reaching("a call arrives while the other service's bulkhead is full").composed()
 
   private static let chaos = Scenario(
     "4B.chaos", "all faults combined, with lost and delayed messages", points: 1,
     bound: "every permit is released by the end of the run", seeds: 150, program: "proxy", clusterSizes: [2]
   ) { trial in
-    if trial.isComposed {
-      return try ProxyClients(trial, ProxySettings(Swarm(trial))).startWithModelIfComposed()
-    }
+    if trial.isComposed { return ProxyClients(trial, ProxySettings(Swarm(trial))) }
     var settings = ProxySettings(
       attemptMilliseconds: trial.choices.next(in: 50...600),
       backoffMilliseconds: trial.choices.next(in: 10...300),
@@ -349,8 +227,10 @@ extension Stage {
     settings.permits = trial.choices.next(in: 1...8)
     settings.places = trial.choices.next(in: 0...8)
     let clients = ProxyClients(trial, settings)
-    try clients.start()
-    clients.areLinksOrdinary = false
+    return clients
+  } script: { trial, clients in
+    if trial.isComposed { return }
+    clients.checker.areLinksOrdinary = false
     let swarm = Swarm(trial)
     let kinds = swarm.subset(
       "outcomes", of: [Manner.Outcome.answers, .answers, .refuses, .fails, .isSilent, .isBusy])
@@ -377,6 +257,5 @@ extension Stage {
       try ask(andWait: nil)
     }
     nemesis.end()
-    try clients.closeInCalm()
   }.extended().composed(oneIn: 2)
 }

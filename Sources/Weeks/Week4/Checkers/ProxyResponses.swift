@@ -3,20 +3,19 @@ import LabKit
 import Runner
 
 /// Checks the kinds of response that the back proxy sends to the front proxy, on any links.
-struct ProxyResponses {
-  private var node: Int = 0
+struct ProxyResponses: Checker {
+  let defaultNodes: [Int] = [ProxyClients.back, ProxyClients.front]
   /// When the calls arrived that the back proxy may still shed.
   private var arrivals: [Int] = []
 
-  mutating func see(_ record: TraceRecord, at time: Int) throws(Violation) {
-    let (front, back) = (ProxyClients.front, ProxyClients.back)
-    switch record {
-    case .delivered(let node, let sender, _, _):
-      self.node = node
-      if node == back, sender == front { arrivals = recentArrivals(at: time) + [time] }
-    case .timerFired(let node, _), .requested(let node, _, _), .continued(let node): self.node = node
-    case .sent(front, let kind, _) where node == back:
-      switch TraceMessage.kind(in: kind) {
+  mutating func see(_ event: TraceEvent) throws(Violation) {
+    let front = ProxyClients.front
+    let back = ProxyClients.back
+    let time = event.microseconds
+    switch event.kind {
+    case .received(let message) where message.from == front && message.to == back: arrivals = recentArrivals(at: time) + [time]
+    case .sent(let message, _) where message.from == back && message.to == front:
+      switch message.kind {
       case "busy":
         arrivals = recentArrivals(at: time)
         guard arrivals.popLast() == nil else { return }
@@ -35,15 +34,9 @@ struct ProxyResponses {
           """)
       default: return
       }
-    case .started, .sent, .timerSet, .timerCancelled, .persisted, .replied, .output, .status, .log, .crashed,
-      .paused, .resumed, .lost, .faultChanged, .weighed, .diskWeighed, .source:
-      return
+    default: return
     }
   }
 
   private func recentArrivals(at time: Int) -> [Int] { arrivals.filter { time - $0 <= ProxyCallState.tick } }
-
-  private func violation(_ requirement: Requirement, _ seen: Text) -> Violation {
-    Violation(requirement, seen: seen, nodes: [NodeID(ProxyClients.back), NodeID(ProxyClients.front)])
-  }
 }

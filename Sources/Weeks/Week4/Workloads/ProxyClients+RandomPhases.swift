@@ -2,12 +2,12 @@ import LabKit
 import Runner
 import Workloads
 
-extension ProxyClients: StageDriver {
+extension ProxyClients {
   /// The longest that the nemesis delays a message.
   private static let maxDelayMilliseconds: Int = 3_000
 
   /// Runs phases with drawn loads, which the model checks, and in some seeds a phase with network faults.
-  func takeOver() throws {
+  func continueScript() throws {
     for phase in 1...4 {
       let load = ProxyLoad(Swarm(trial, phase: phase), settings)
       let end = count + 40
@@ -17,11 +17,7 @@ extension ProxyClients: StageDriver {
     }
     try settle(milliseconds: ProxyLoad.maxTimeLeft)
     if Swarm(trial).shapeHas("network-faults") { try endureNetworkFaults() }
-    try requireCapacity()
   }
-
-  /// A proxy has no durable state.
-  func audit() {}
 
   /// The nemesis of this stage. `work` makes calls during its long outages.
   func nemesis(work: @escaping Nemesis.Work) -> Nemesis {
@@ -70,12 +66,12 @@ extension ProxyClients: StageDriver {
       _ = askBurst(load)
       try trial.advance(milliseconds: milliseconds)
     }
-    areLinksOrdinary = false
+    checker.areLinksOrdinary = false
     try nemesis(work: work).run(rounds: 8, milliseconds: 10...300, work: work)
     try trial.always {
-      trial.endFaults {}
+      trial.healNetwork()
       try settle(milliseconds: 2 * (ProxyLoad.maxTimeLeft + Self.maxDelayMilliseconds))
     }
-    areLinksOrdinary = true
+    checker.areLinksOrdinary = true
   }
 }

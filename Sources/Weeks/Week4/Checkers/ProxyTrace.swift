@@ -38,7 +38,7 @@ final class ProxyTrace {
   /// Nil while links are unreliable.
   var model: ProxyModel? { didSet { steps = [] } }
   private var steps: [(step: Step, at: Int)] = []
-  private var links: [[Int]: [Message]] = [:]
+  private var messages: [LinkMessage: Message] = [:]
   private var attemptCounts: [String: Int] = [:]
   /// The attempts that the services are working on, by service and timer.
   private var work: [Int: [String: Message]] = [:]
@@ -56,24 +56,20 @@ final class ProxyTrace {
   /// The index of the attempt that a service is handling.
   var attemptIndex: Int? { handled?.index }
 
-  func see(_ record: TraceRecord, at time: Int) throws {
-    if record.isEvent {
+  func see(_ event: TraceEvent) throws {
+    node = event.node
+    if event.endsHandler {
       (handled, requested, sent) = (nil, nil, [])
-      try check(before: time)
+      try check(before: event.microseconds)
     }
-    switch record {
-    case .requested(let node, _, _): self.node = node
-    case .timerFired(let node, let timer):
-      (self.node, handled) = (node, work[node]?.removeValue(forKey: timer))
-    case .timerSet(let timer, _) where ProxyClients.services.contains(node):
-      work[node, default: [:]][timer] = handled
-    case .delivered(let node, let sender, _, let number):
-      (self.node, handled) = (node, links[[sender, node]]?.dropFirst(number - 1).first)
-      if node == proxy, let handled { add(.received(handled), at: time) }
-    case .sent(let receiver, let kind, _): send(TraceMessage.kind(in: kind), to: receiver, at: time)
-    case .started, .timerSet, .timerCancelled, .persisted, .replied, .output, .status, .log, .crashed,
-      .paused, .resumed, .lost, .faultChanged, .continued, .weighed, .diskWeighed, .source:
-      return
+    switch event.kind {
+    case .timerFired(let timer): handled = work[node]?.removeValue(forKey: timer)
+    case .timerSet(let timer) where ProxyClients.services.contains(node): work[node, default: [:]][timer] = handled
+    case .received(let message):
+      handled = messages[message.id]
+      if node == proxy, let handled { add(.received(handled), at: event.microseconds) }
+    case .sent(let message, _): send(message, at: event.microseconds)
+    default: return
     }
   }
 
@@ -116,9 +112,10 @@ final class ProxyTrace {
 
   private func add(_ step: Step, at time: Int) { if model != nil { steps.append((step, time)) } }
 
-  private func send(_ kind: String, to receiver: Int, at time: Int) {
+  private func send(_ traced: TraceMessage, at time: Int) {
+    let kind = traced.kind
     let message = Message(kind: kind, cause: handled)
-    links[[node, receiver], default: []].append(message)
+    messages[traced.id] = message
     sent.append(message)
     if node == proxy {
       if kind == "busy" { message.call = handled?.call }
