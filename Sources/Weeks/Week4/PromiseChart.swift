@@ -6,8 +6,8 @@ import Runner
 /// The chart of stage 4C: one run of 4C.promise from its beginning to its end, with the faults as spans.
 enum PromiseChart {
   static let plan = ChartPlan("your gateway's pages while a chaos monkey injects faults") { runner in
-    runner.observe("4C.chart", program: "gateway") { trial in
-      var promise = GatewayPromise(trial)
+    runner.observe("4C.chart", program: "gateway", workload: { GatewayClients($0) }) { _, clients in
+      var promise = GatewayPromise(clients)
       try promise.run()
       return chart(promise)
     }
@@ -16,17 +16,17 @@ enum PromiseChart {
   private static func chart(_ promise: GatewayPromise) -> Chart {
     let pages = promise.pages
     let seconds = GatewayPromise.lengthMilliseconds / 1_000
-    var bySecond: [[GatewayClients.Told]] = Array(repeating: [], count: seconds)
+    var bySecond: [[ServedPage]] = Array(repeating: [], count: seconds)
     for page in pages where bySecond.indices.contains(page.askedAt / 1_000_000) {
       bySecond[page.askedAt / 1_000_000].append(page)
     }
     func curve(
-      _ title: Text, scale: Double, isLowBad: Bool = false, _ value: ([GatewayClients.Told]) -> Double
+      _ title: Text, scale: Double, isLowBad: Bool = false, _ value: ([ServedPage]) -> Double
     ) -> Chart.Curve {
       Chart.Curve(
         title, bySecond.map { $0.isEmpty ? nil : value($0) }, scale: scale, isLowBad: isLowBad)
     }
-    func percent(_ pages: [GatewayClients.Told], _ isCounted: (Section) -> Bool) -> Double {
+    func percent(_ pages: [ServedPage], _ isCounted: (Section) -> Bool) -> Double {
       let sections = pages.flatMap { page in PagePart.allCases.map { page.page[$0] } }
       return Double(sections.count(where: isCounted) * 100) / Double(sections.count)
     }
@@ -56,7 +56,7 @@ enum PromiseChart {
   }
 
   /// How long pages took, the quickest first.
-  private static func milliseconds(_ pages: [GatewayClients.Told]) -> [Int] {
+  private static func milliseconds(_ pages: [ServedPage]) -> [Int] {
     pages.map { ($0.at - $0.askedAt) / 1_000 }.sorted()
   }
 

@@ -13,10 +13,10 @@ extension Stage {
 
   private static let page = Scenario(
     "4C.page", "all services are healthy, with varying latency", points: 2,
-    bound: "a page takes no longer than its slowest part", program: "gateway", clusterSizes: [1]
-  ) { trial in
-    let clients = GatewayClients(trial)
-    try clients.start()
+    bound: "a page takes no longer than its slowest part", program: "gateway", clusterSizes: [1], recovers: false,
+    workload: { GatewayClients($0) }
+  ) { trial, clients in
+    trial.cancelHandOver()
     let (rounds, maxBurst) = Swarm(trial).shape("burst", (40, 3), or: (4, 70))
     for _ in 0..<rounds {
       let users = (0..<trial.choices.next(in: 1...maxBurst)).map { _ in trial.choices.next(in: 1...9) }
@@ -31,20 +31,7 @@ extension Stage {
       let requests = users.map { clients.ask(for: $0) }
       try clients.settle()
       try trial.always {
-        for request in requests {
-          guard let told = clients.told[request] else { continue }
-          try clients.requireFresh(told)
-          // A gateway may look at its clock once a millisecond.
-          let longest = (times.max() ?? 0) * 1_000 + GatewayClients.wayMicroseconds + 1_000
-          guard told.at - told.askedAt > longest else { continue }
-          throw clients.broken(
-            .parallelFetch,
-            """
-            The services take \(list(verbatim: times.map { "\($0)" })) ms, and a round trip takes at most \
-            \(GatewayClients.wayMicroseconds / 1_000) ms, but a page took \((told.at - told.askedAt) / 1_000) \
-            ms. Request all parts at once, so that you wait only for the slowest.
-            """, subjects: [Subject(.key, told.user)])
-        }
+try clients.checker.requireParallelFetches(for: requests, serviceMilliseconds: times)
       }
     }
   }.composed()
@@ -53,11 +40,11 @@ extension Stage {
     "4C.other", "one instance of each service is down, slow or faulty",
     points: 3,
     bound: "at least \(GatewayBounds.freshPercent)% of sections are fresh", program: "gateway",
-    clusterSizes: [1]
-  ) { trial in
-    let clients = GatewayClients(trial)
-    try clients.start()
-    var sections: [(section: Section, part: PagePart, sick: Int)] = []
+    clusterSizes: [1], recovers: false,
+    workload: { GatewayClients($0) }
+  ) { trial, clients in
+    trial.cancelHandOver()
+    var sections: [(section: Section, part: PagePart, faulty: Int)] = []
     // A failure that comes late meets the hedged request in flight.
     let troubles = Swarm(trial).shape(
       "troubles", GatewayClients.troubles, or: [InstanceMood(.fails, takesMilliseconds: 60...110)],
@@ -71,8 +58,8 @@ extension Stage {
         if dies { trial.crash(instance) } else { clients.setMood(of: [instance], mood) }
       }
       try trial.advance(milliseconds: 1)
-      let asksBefore = clients.asks(to: sick)
-      var requests: [Int] = []
+      let asksBefore = clients.checker.asks(to: sick)
+      var requests: [SentRequest] = []
       for _ in 0..<15 {
         let user = trial.choices.next(in: 1...9)
         let rest = trial.choices.next(in: 20...300)
@@ -80,8 +67,8 @@ extension Stage {
         try trial.advance(milliseconds: rest)
       }
       try clients.settle()
-      if clients.asks(to: sick) > asksBefore { trial.reachSituation() }
-      for told in requests.compactMap({ clients.told[$0] }) {
+      if clients.checker.asks(to: sick) > asksBefore { trial.reachSituation() }
+      for told in requests.compactMap(clients.checker.page) {
         for (part, sick) in zip(PagePart.allCases, sick) { sections.append((told.page[part], part, sick)) }
       }
       try trial.always {
@@ -95,23 +82,10 @@ extension Stage {
         try clients.settle()
       }
     }
-    let fresh = sections.count(where: \.section.isFresh)
-    guard fresh * 100 < sections.count * GatewayBounds.freshPercent,
-      let (section, part, sick) = sections.first(where: { !$0.section.isFresh })
-    else {
-      try clients.endureFaults()
-      if trial.isComposed { return try clients.requireEveryInstanceUsed() }
-      if trial.isExtended { try trial.always { try requireCompletePage(clients) } }
-      return
-    }
-    let well = part.instances.filter { $0.number != sick }
-    throw clients.broken(
-      .instanceFailover,
-      """
-      Each service had one healthy instance, but only \(fresh) of \(sections.count) sections were \
-      fresh. For example, while n\(sick) was faulty and \(names(well)) was healthy, the \(part) section \
-      of a page showed: \(section.message).
-      """, subjects: (well + [NodeID(sick)]).map { Subject(.member, $0) })
+    try clients.checker.requireFailover(sections)
+    try clients.endureFaults()
+    if trial.isComposed { return try clients.requireEveryInstanceUsed() }
+    if trial.isExtended { try trial.always { try requireCompletePage(clients) } }
   }.reaching("the gateway calls a faulty instance").extended(oneIn: 5).composed()
 
   /// Each of these users asks only once, so the cache cannot complete their pages.
@@ -126,17 +100,7 @@ extension Stage {
       return clients.ask(for: user)
     }
     try clients.settle()
-    let pages = requests.compactMap { clients.told[$0] }
-    let gaps = pages.compactMap { told in
-      PagePart.allCases.first { told.page[$0] == .missing }.map(told.subjects)
-    }
-    guard gaps.count == pages.count else { return }
-    throw clients.broken(
-      .pagesCompleteAgain,
-      """
-      Every service has a healthy instance and the faults have ended, but none of \(users.count) pages for new \
-      users was complete.
-      """, subjects: gaps.last ?? [])
+try clients.checker.requireCompletePage(among: requests)
   }
 
   private static let kept = Scenario(
@@ -146,12 +110,10 @@ extension Stage {
       show the latest piece, marked as cached; fresh again \
       \(lateTimeoutMilliseconds + GatewayBounds.restMilliseconds) ms after recovery
       """,
-    program: "gateway", clusterSizes: [1]
-  ) { trial in
-    let clients = GatewayClients(trial)
-    trial.register(clients)
-    if trial.isComposed { clients.checkCacheOnEveryPage() }
-    try clients.start()
+    program: "gateway", clusterSizes: [1], recovers: false,
+    workload: { GatewayClients($0) }
+  ) { trial, clients in
+    if trial.isComposed { clients.checker.checkCacheOnEveryPage() }
     for _ in 0..<5 {
       // What is known of some users, and not of others.
       for _ in 0..<6 {
@@ -191,12 +153,12 @@ extension Stage {
               node: GatewayClients.gateway, driftPartsPerMillion: 0,
               wallOffsetMicroseconds: hours * 3_600_000_000))
         }
-        let shown = clients.rules.shown("\(down)", of: clients.name(of: user))
+        let shown = clients.checker.rules.shown("\(down)", of: clients.name(of: user))
         let request = clients.ask(for: user)
         try clients.settle()
         try trial.always {
-          guard let told = clients.told[request] else { return }
-          try requireKept(told, down, shown, clients)
+          guard let told = clients.checker.page(for: request) else { return }
+          try clients.checker.requireCached(told, whileDown: down, after: shown)
         }
         try trial.advance(milliseconds: rest)
       }
@@ -211,15 +173,7 @@ extension Stage {
         }
         let request = clients.ask(for: 2)
         try clients.settle()
-        guard let told = clients.told[request],
-          let part = PagePart.allCases.first(where: { !told.page[$0].isFresh })
-        else { return }
-        throw clients.broken(
-          .recoveredInstanceUsed,
-          """
-          All services have been healthy for more than \(GatewayBounds.restMilliseconds) ms and four more \
-          pages were requested, but the \(part) section is still not fresh: \(told.page[part].message).
-          """, subjects: told.subjects(of: part))
+try clients.checker.requireFreshAgain(request)
       }
     }
     try trial.always { try requireFewRequestsDuringOutage(clients) }
@@ -231,14 +185,14 @@ extension Stage {
     let instances = trial.choices.element(of: PagePart.allCases).instances.map(\.number)
     clients.setMood(of: instances, InstanceMood(.fails))
     try trial.advance(milliseconds: 1)
-    let before = clients.asks(to: instances)
+    let before = clients.checker.asks(to: instances)
     for page in 0..<pages {
       clients.ask(for: page % 9 + 1)
       try trial.advance(milliseconds: 50)
     }
     try clients.settle()
     try trial.measure(
-      "requests to a failing service for \(pages) pages", clients.asks(to: instances) - before,
+      "requests to a failing service for \(pages) pages", clients.checker.asks(to: instances) - before,
       .atMost(pages),
       requirement: .failingInstancesAreSkipped, subjects: instances.map { Subject(.member, NodeID($0)) },
       nodes: [NodeID(GatewayClients.gateway)])
@@ -247,49 +201,12 @@ extension Stage {
   private static let lateTimeoutMilliseconds = GatewayClients.lateTimeoutMilliseconds
   private static let downs = [InstanceMood(.isSilent), InstanceMood(.fails), InstanceMood(.damages)]
 
-  private static func requireKept(
-    _ told: GatewayClients.Told, _ down: PagePart, _ shown: GatewayRules.Shown?, _ clients: GatewayClients
-  ) throws {
-    if let part = PagePart.allCases.first(where: { $0 != down && !told.page[$0].isFresh }) {
-      throw clients.broken(
-        .partIsolation,
-        """
-        Only the \(down) service is failing, but the \(part) section of a page is not fresh either: \
-        \(told.page[part].message).
-        """, subjects: told.subjects(of: part))
-    }
-    guard let shown else { return }
-    switch told.page[down] {
-    case .fresh: return
-    case .kept(let text):
-      clients.trial.reachSituation()
-      guard let time = clients.rules.time(of: text), time < shown.askedAt else { return }
-      throw clients.broken(
-        .cacheHoldsNewest,
-        """
-        The \(down) service is failing, and a page shows the cached \"\(text)\". An earlier page already \
-        showed a newer piece, \"\(shown.text)\".
-        """, subjects: [Subject(.value, shown.text), Subject(.value, text), Subject(.key, told.user)])
-    case .missing:
-      let age = told.at - shown.askedAt
-      guard age < (GatewayBounds.keptSeconds - 1) * 1_000_000 else { return }
-      throw clients.broken(
-        .cacheFallback,
-        """
-        The \(down) service is failing and its section is missing, although a page requested \(age / 1_000) \
-        ms earlier showed \"\(shown.text)\". That piece should be in the cache.
-        """, subjects: [Subject(.value, shown.text), Subject(.key, told.user)])
-    }
-  }
-
   private static let promise = Scenario(
     "4C.promise", "a chaos monkey injects random faults into the instances", points: 10,
     bound: "scored in the bands below, over all seeds together", program: "gateway", clusterSizes: [1],
-    isShrunk: false, pool: GatewayPromise.pool
-  ) { trial in
-    var promise = GatewayPromise(trial)
+    isShrunk: false, pool: GatewayPromise.pool, recovers: false, workload: { GatewayClients($0) }
+  ) { _, clients in
+    var promise = GatewayPromise(clients)
     try promise.run()
   }
-
-  private static func names(_ nodes: [NodeID]) -> Text { list(verbatim: nodes.map { "n\($0.number)" }) }
 }

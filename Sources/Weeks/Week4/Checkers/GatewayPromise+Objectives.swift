@@ -1,13 +1,10 @@
+import Checkers
 import LabKit
-import Localization
 import Runner
+import Workloads
 
-/// 4C.promise: a monkey is at work, clients ask for pages all the time, and all seeds together say how well the gateway does.
-struct GatewayPromise {
-  private static let warmUpMilliseconds = 5_000
-  static let lengthMilliseconds = 65_000
-  private static let users = 40
-  private static let healthy = InstanceMood(lagPermille: 20, lagMilliseconds: 250)
+/// How the runs of 4C.promise are scored.
+extension GatewayPromise {
   /// No band may ask for more than the contract: a request may time out after 1,000 ms and only then open a breaker, and the
   /// next page takes its time too.
   private static let recoveryMilliseconds: Int =
@@ -51,40 +48,14 @@ struct GatewayPromise {
     tally.percentile("latency", permille: permille).map { ($0 + 999) / 1_000 }
   }
 
-  private let trial: Trial
-  private let clients: GatewayClients
-  private(set) var monkey: ChaosMonkey
-
-  init(_ trial: Trial) {
-    self.trial = trial
-    clients = GatewayClients(trial)
-    monkey = ChaosMonkey(
-      trial, targets: GatewayClients.instances, times: Self.warmUpMilliseconds..<Self.lengthMilliseconds,
-      intervalMilliseconds: 2_000, percent: 10, lengthMilliseconds: 1_000...4_000, healthy: Self.healthy)
-  }
-
-  mutating func run() throws {
-    try clients.start()
-    clients.setMood(of: GatewayClients.instances, Self.healthy)
-    var pages = 0
-    while trial.nowMilliseconds < Self.lengthMilliseconds {
-      monkey.act(in: clients, at: trial.nowMilliseconds)
-      clients.ask(for: pages % Self.users)
-      pages += 1
-      try trial.advance(milliseconds: trial.choices.next(in: 20...80))
-    }
-    try clients.settle()
-    count()
-  }
-
   /// Every page that a client was told, in no order.
-  var pages: [GatewayClients.Told] { Array(clients.told.values) }
+  var pages: [ServedPage] { Array(clients.checker.served.values) }
 
   /// From when a part could be had again, after a while in which it could not, until a page showed it fresh; in milliseconds.
   var recoveries: [(part: PagePart, from: Int, to: Int)] {
     PagePart.allCases.flatMap { part in
       let fresh = pages.filter { $0.page[part].isFresh }.map(\.at).sorted()
-      // Whoever rests for as long as may be has tried it again by then.
+      // Even a gateway with the longest open period has tried it again by then.
       let wellMilliseconds = GatewayBounds.restMilliseconds + 1_000
       return monkey.recoveries(of: part, wellMilliseconds: wellMilliseconds).compactMap { start in
         fresh.first { $0 >= start * 1_000 }.map { (part: part, from: start, to: $0 / 1_000) }
@@ -92,7 +63,8 @@ struct GatewayPromise {
     }
   }
 
-  private func count() {
+  /// What this run adds to the figures of all seeds.
+var tally: Tally {
     var tally = Tally()
     for told in pages {
       let sections = PagePart.allCases.map { told.page[$0] }
@@ -102,8 +74,8 @@ struct GatewayPromise {
       if !sections.contains(.missing) { tally.add("whole pages") }
       tally.note("latency", told.at - told.askedAt)
     }
-    tally.add("asks", clients.asks)
+    tally.add("asks", clients.checker.asks(to: GatewayClients.instances))
     for (_, start, end) in recoveries { tally.note("recovery", end - start) }
-    trial.tally = tally
+    return tally
   }
 }

@@ -5,14 +5,11 @@ import Workloads
 
 /// Outages of whole services, which begin with closed breakers.
 extension GatewayClients {
-  /// The open period, a failed request to each instance, and a few pages.
-  private static let maxProbeGapMilliseconds: Int = GatewayBounds.restMilliseconds + 300
-
   /// Caches pages of many users, and requests them again while each instance of some services has a fault of its own.
   func endureOutage(_ swarm: Swarm) throws {
     let users = swarm.shape("cached-users", 9, or: 9, 9, 30, 120)
     let burst = max(users / 15, swarm.shape("burst", 1, or: 5))
-    func askAll() throws -> [Int] {
+    func askAll() throws -> [SentRequest] {
       try (1...users).map { user in
         if user.isMultiple(of: burst) { try trial.advance(milliseconds: trial.choices.next(in: 10...150)) }
         return ask(for: user)
@@ -31,17 +28,7 @@ extension GatewayClients {
       requests += [ask(for: 1), ask(for: users)]
     }
     try settle()
-    for page in requests.compactMap({ told[$0] }) {
-      guard let part = PagePart.allCases.first(where: { !down.contains($0) && !page.page[$0].isFresh }) else {
-        continue
-      }
-      throw broken(
-        .partIsolation,
-        """
-        Both instances of the \(part) service are healthy, but its section is not fresh while another service \
-        is down: \(page.page[part].message).
-        """, subjects: page.subjects(of: part))
-    }
+try checker.requireIsolation(of: requests, from: Array(down))
   }
 
   /// Requests pages steadily while both instances of a service fail. The gateway must skip them, but not for too long.
@@ -54,35 +41,16 @@ extension GatewayClients {
       let (start, pages) = (trial.nowMilliseconds, 130)
       var hasSkipped = false
       for page in 0..<pages where outcome == .fails || !hasSkipped {
-        let before = asks(to: instances)
+        let before = checker.asks(to: instances)
         ask(for: page % 9 + 1)
         try trial.advance(milliseconds: 10)
-        hasSkipped = hasSkipped || asks(to: instances) == before
+        hasSkipped = hasSkipped || checker.asks(to: instances) == before
         try trial.advance(milliseconds: 40)
         // Only an error reply shows when the gateway has noticed the failure.
-        if outcome == .fails { try requireProbes(of: part, since: start) }
+        if outcome == .fails { try checker.requireProbes(of: part, since: start) }
       }
       try settle()
-      guard !hasSkipped else { return }
-      throw broken(
-        .failingInstancesAreSkipped,
-        """
-        Neither instance of the \(part) service returned an intact piece for \(pages) pages in a row, but the \
-        gateway called the service for every page. Errors, corrupted pieces and timeouts must all open a breaker.
-        """, subjects: part.instances.map { Subject(.member, $0) })
-    }
-  }
-
-  private func requireProbes(of part: PagePart, since start: Int) throws {
-    for instance in part.instances {
-      let gap = trial.nowMilliseconds - max(start, lastAskedMicroseconds[instance.number, default: 0] / 1_000)
-      guard gap > Self.maxProbeGapMilliseconds else { continue }
-      throw broken(
-        .recoveredInstanceUsed.headed("A skipped instance is tried again in time"),
-        """
-        The gateway may skip an instance for at most \(GatewayBounds.restMilliseconds) ms. It has not called \
-        \(instance) for \(gap) ms, although the other instance fails too and pages keep arriving.
-        """, subjects: [Subject(.member, instance)])
+if !hasSkipped { throw checker.neverSkipped(part, pages: pages) }
     }
   }
 

@@ -3,7 +3,7 @@ import LabKit
 import Runner
 import Workloads
 
-extension GatewayClients: StageDriver {
+extension GatewayClients {
   /// How long a request from before a recovery may still take to time out.
   static let lateTimeoutMilliseconds: Int = 1_000
   static let troubles: [InstanceMood] = [
@@ -11,17 +11,13 @@ extension GatewayClients: StageDriver {
     InstanceMood(takesMilliseconds: 90...200), InstanceMood(takesMilliseconds: 400...1_000),
   ]
 
-  func takeOver() throws {
+  func continueScript() throws {
     try endureFaults()
     try requireEveryInstanceUsed()
-    try requireFreshPages()
+    try recover()
     let swarm = Swarm(trial)
     if swarm.shapeHas("breakers") { try requireSkipsAndProbes(swarm) } else { try endureOutage(swarm) }
-    try requireFreshPages()
   }
-
-  /// A gateway has no durable state.
-  func audit() {}
 
   /// Whatever happens to the instances and the network, every page is on time and shows only what it may.
   func endureFaults() throws {
@@ -67,26 +63,24 @@ extension GatewayClients: StageDriver {
           let request = ask(for: 1)
           try trial.advance(milliseconds: rest)
           _ = try trial.advance(
-            until: { told[request] != nil }, withinMilliseconds: GatewayBounds.limitMilliseconds)
-          stale.removeAll { told[request]?.page[$0].isFresh == true }
+            until: { checker.page(for: request) != nil }, withinMilliseconds: GatewayBounds.limitMilliseconds)
+          stale.removeAll { checker.page(for: request)?.page[$0].isFresh == true }
         }
         try settle()
-        guard let part = stale.first else { continue }
-        let (healthy, failing) = (part.instances[side], part.instances[1 - side])
-        throw broken(
-          .recoveredInstanceUsed,
-          """
-          \(healthy) has recovered and \(failing) fails, but none of \(pages) pages in \(pages * rest / 1_000) s \
-          had a fresh \(part) section. Check whether the breaker of \(healthy) still waits for a probe.
-          """, subjects: [Subject(.member, healthy), Subject(.member, failing)])
+try checker.requireNoStaleParts(stale, healthySide: side, pages: pages, restMilliseconds: rest)
       }
     }
   }
 
-  /// After a recovery and enough pages to close every breaker, a burst of pages must be entirely fresh.
-  func requireFreshPages() throws {
-    try trial.always {
-      try endFaults()
+  /// Repairs the network and the instances, and waits until a breaker may close again.
+  func endFaults() throws {
+    trial.healNetwork()
+    try healInstances()
+    try trial.advance(milliseconds: Self.lateTimeoutMilliseconds + GatewayBounds.restMilliseconds)
+  }
+
+  /// After enough pages to close every breaker, a burst of pages must be entirely fresh.
+  func requireGoals() throws {
       for page in 0..<16 {
         ask(for: page % 9 + 1)
         try trial.advance(milliseconds: 350)
@@ -95,21 +89,6 @@ extension GatewayClients: StageDriver {
         ask(for: trial.choices.next(in: 1...9))
       }
       try settle()
-      for page in requests.compactMap({ told[$0] }) { try requireFresh(page) }
-    }
-  }
-
-  /// Requires that a page is entirely fresh, because all services are healthy.
-  func requireFresh(_ told: Told) throws {
-    guard let part = PagePart.allCases.first(where: { !told.page[$0].isFresh }) else { return }
-    throw broken(
-      .healthySectionsFresh,
-      "All services are healthy, but the \(part) section of a page is not fresh: \(told.page[part].message).",
-      subjects: told.subjects(of: part))
-  }
-
-  private func endFaults() throws {
-    try trial.endFaults(restart: healInstances)
-    try trial.advance(milliseconds: Self.lateTimeoutMilliseconds + GatewayBounds.restMilliseconds)
+      for page in requests.compactMap(checker.page) { try checker.requireFresh(page) }
   }
 }
