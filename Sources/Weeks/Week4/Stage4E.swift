@@ -14,8 +14,9 @@ extension Stage {
     bound: "scored in the bands below, over all seeds together", seeds: ExperimentJudge.seeds,
     program: "experiments",
     clusterSizes: [1], isShrunk: false,
-    pool: pool(requirement: .knownBugsExposed, practiceJudge, [(2, 1, 0), (2, 2, 0), (1, 3, 0)])
-  ) { try practiceJudge.run($0) }
+    pool: pool(requirement: .knownBugsExposed, practiceJudge, [(2, 1, 0), (2, 2, 0), (1, 3, 0)]),
+    recovers: false, workload: { ExperimentClient($0) }
+  ) { _, client in try practiceJudge.run(client) }
 
   private static let hidden = Scenario(
     "4E.hidden", "four systems: correct builds and builds with hidden bugs", points: 20,
@@ -24,8 +25,9 @@ extension Stage {
     clusterSizes: [1], isShrunk: false,
     pool: pool(
       requirement: .hiddenBugsExposed, hiddenJudge,
-      [(2, 2, 2), (2, 4, 2), (2, 7, 1), (2, 10, 1), (6, 13, 0), (6, 16, 0)])
-  ) { try hiddenJudge.run($0) }
+      [(2, 2, 2), (2, 4, 2), (2, 7, 1), (2, 10, 1), (6, 13, 0), (6, 16, 0)]),
+    recovers: false, workload: { ExperimentClient($0) }
+  ) { _, client in try hiddenJudge.run(client) }
 
   private static let practiceJudge = ExperimentJudge(
     targets: [
