@@ -8,30 +8,36 @@ import Runner
 enum DetectorChart {
   static let plan = ChartPlan("your failure detector's false suspicions and detection time") {
     runner in
-    runner.observe("4F.chart", program: "supervisor") { trial in
-      let watch = SilenceWatch(trial)
-      let mistakes = try watch.liveAMinute()
+    runner.observe("4F.chart", program: "supervisor", workload: { HealingClients($0) }) { trial, clients in
+      var beats: [Int: [Int]] = [:]
+      trial.observe(.everything) { event in
+        guard case .received(let message) = event.kind, message.to == HealingClients.supervisor, message.kind == "beat" else { return }
+        beats[message.from, default: []].append(event.microseconds)
+      }
+      let watch = SilenceWatch(clients)
+      try watch.liveAMinute()
+      let mistakes = clients.checker.suspicions.falselySuspected(since: watch.start)
       let end = trial.nowMicroseconds
       let fallen = watch.quick[0]
       trial.crash(fallen)
       // Whoever has not found out by the end of the axis stands there.
       _ = try trial.advance(
-        until: { watch.clients.suspicions.isSuspected(fallen) }, withinMilliseconds: longestSeconds * 1_000)
+        until: { clients.checker.suspicions.isSuspected(fallen) }, withinMilliseconds: longestSeconds * 1_000)
       let seconds =
-        watch.clients.suspicions.detectionTime(of: fallen).map { Double($0) / 1_000_000 }
+        clients.checker.suspicions.detectionTime(of: fallen).map { Double($0) / 1_000_000 }
         ?? Double(longestSeconds)
       return chart(
-        watch, until: end, own: Chart.Point("yours", across: seconds, upwards: Double(mistakes.count)))
+        watch, beats, until: end, own: Chart.Point("yours", across: seconds, upwards: Double(mistakes.count)))
     }
   }
 
   private static let longestSeconds = 10
 
-  private static func chart(_ watch: SilenceWatch, until end: Int, own: Chart.Point) -> Chart {
+  private static func chart(_ watch: SilenceWatch, _ beats: [Int: [Int]], until end: Int, own: Chart.Point) -> Chart {
     let others = (1...longestSeconds).map { seconds in
       Chart.Point(
         "\(seconds) s", across: Double(seconds),
-        upwards: Double(mistakes(ofTimeout: seconds * 1_000_000, watch, until: end)))
+        upwards: Double(mistakes(ofTimeout: seconds * 1_000_000, watch, beats, until: end)))
     }
     return Chart(
       title: "4F Failure detection and failover",
@@ -62,8 +68,8 @@ enum DetectorChart {
   }
 
   /// How often somebody would have been suspected wrongly who is suspected after such a silence.
-  private static func mistakes(ofTimeout timeout: Int, _ watch: SilenceWatch, until end: Int) -> Int {
-    watch.beats.values.reduce(0) { sum, beats in
+  private static func mistakes(ofTimeout timeout: Int, _ watch: SilenceWatch, _ beats: [Int: [Int]], until end: Int) -> Int {
+    beats.values.reduce(0) { sum, beats in
       let times = beats.filter { $0 < end } + [end]
       return sum + zip(times, times.dropFirst()).count { $1 > watch.start && $1 - $0 > timeout }
     }

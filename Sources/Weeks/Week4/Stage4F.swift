@@ -20,14 +20,16 @@ extension Stage {
       detect a crash within \(Double(HealingBounds.detectionMilliseconds) / 1_000) s, with at most \
       \(HealingBounds.falseSuspicions) false suspicions per minute
       """,
-    seeds: 20, program: "supervisor", clusterSizes: [1], isShrunk: false
-  ) { trial in
+    seeds: 20, program: "supervisor", clusterSizes: [1], isShrunk: false, recovers: false,
+    workload: { HealingClients($0) }
+  ) { trial, clients in
+    clients.testsFailover = false
     try trial.always {
-      let watch = SilenceWatch(trial)
-      try watch.requireTrust(try watch.liveAMinute())
-      try watch.clients.letFall(
+      let watch = SilenceWatch(clients)
+      try watch.requireFewFalseSuspicions()
+      try clients.crash(
         watch.quick[0], suspectedWithinMilliseconds: HealingBounds.detectionMilliseconds)
-      try watch.clients.letFall(
+      try clients.crash(
         watch.slow[0], suspectedWithinMilliseconds: HealingBounds.slowDetectionSeconds * 1_000)
     }
   }
@@ -37,21 +39,22 @@ extension Stage {
     bound:
       "detect each crash and each restart within \(Double(HealingBounds.detectionMilliseconds) / 1_000) s",
     seeds: 30,
-    program: "supervisor", clusterSizes: [1]
-  ) { trial in
-    let clients = HealingClients(trial)
-    try trial.start()
+    program: "supervisor", clusterSizes: [1], recovers: false,
+    workload: { HealingClients($0) }
+  ) { trial, clients in
+    trial.cancelHandOver()
+    clients.testsFailover = false
     try trial.advance(milliseconds: trial.choices.next(in: 4_000...8_000))
     let node = trial.choices.element(of: HealingClients.instances)
     if trial.isComposed { try interruptAndRelearn(node, clients) }
     if trial.isExtended { try crashRepeatedly(node, clients) }
     for _ in 0..<2 {
       if trial.isComposed { trial.jumpWallClock(of: HealingClients.supervisor) }
-      try clients.letFall(node, suspectedWithinMilliseconds: HealingBounds.detectionMilliseconds)
+      try clients.crash(node, suspectedWithinMilliseconds: HealingBounds.detectionMilliseconds)
       try trial.advance(milliseconds: trial.choices.next(in: 15_000...25_000))
       trial.boot(node)
       try trial.pass(milliseconds: HealingBounds.detectionMilliseconds)
-      try clients.requireTrust(in: node)
+      try clients.checker.requireTrust(in: node)
       try trial.advance(milliseconds: trial.choices.next(in: 0...2_000))
     }
   }.extended().composed()
@@ -74,13 +77,7 @@ extension Stage {
         trial.jumpWallClock(of: HealingClients.supervisor)
         try trial.advance(milliseconds: 10_000)
       }
-      if clients.suspicions.suspectedSince(node) ?? .max < start {
-        throw clients.neverTrusted(node, seconds: 60)
-      }
-      try trial.measure(
-        "false suspicions per minute", clients.suspicions.falselySuspected(since: start).count,
-        .atMost(HealingBounds.falseSuspicions), requirement: .detectorAccuracy,
-        nodes: [NodeID(HealingClients.supervisor)])
+try clients.checker.requireAccuracy(after: node, since: start)
     }
   }
 
@@ -88,7 +85,7 @@ extension Stage {
   private static func crashRepeatedly(_ node: Int, _ clients: HealingClients) throws {
     let trial = clients.trial
     for _ in 0..<3 {
-      try clients.letFall(node, suspectedWithinMilliseconds: HealingBounds.detectionMilliseconds)
+      try clients.crash(node, suspectedWithinMilliseconds: HealingBounds.detectionMilliseconds)
       try trial.advance(milliseconds: trial.choices.element(of: [10_000, 20_000, 120_000]))
       trial.boot(node)
       try trial.pass(milliseconds: trial.choices.next(in: 450...750))
@@ -97,17 +94,13 @@ extension Stage {
 
   private static let failover = Scenario(
     "4F.failover", "the primary crashes and another instance takes over", points: 2, bound: failoverBound,
-    seeds: 50, program: "supervisor", clusterSizes: [1]
-  ) { trial in
-    let clients = HealingClients(trial)
-    trial.register(clients)
+    seeds: 50, program: "supervisor", clusterSizes: [1], recovers: false, workload: { HealingClients($0, startsUnevenly: $0.isComposed) }
+  ) { trial, clients in
     if trial.isComposed {
-      try clients.startUnevenly()
       for _ in 0..<3 { try clients.failOver() }
       return
     }
-    try trial.start()
-    try clients.begin()
+    try clients.awaitPrimary()
     for _ in 0..<2 {
       guard let primary = clients.leaders.last else { continue }
       if trial.isExtended, trial.lostNodes.isEmpty {
@@ -125,12 +118,10 @@ extension Stage {
 
   private static let still = Scenario(
     "4F.still", "a paused or partitioned primary returns after failover", points: 2,
-    bound: failoverBound, program: "supervisor", clusterSizes: [1]
-  ) { trial in
-    let clients = HealingClients(trial)
-    trial.register(clients)
-    try trial.start()
-    try clients.begin()
+    bound: failoverBound, program: "supervisor", clusterSizes: [1], recovers: false,
+    workload: { HealingClients($0) }
+  ) { trial, clients in
+    try clients.awaitPrimary()
     guard let primary = clients.leaders.last else { return }
     if trial.choices.chance(partsPerMillion: 300_000) {
       trial.separate(primary, HealingClients.supervisor)
@@ -159,19 +150,17 @@ extension Stage {
       no request fails or waits more than \(HealingBounds.patienceMilliseconds) ms; finish within \
       \(HealingBounds.upgradeSeconds) s
       """,
-    program: "supervisor", clusterSizes: [1]
-  ) { trial in
-    let clients = HealingClients(trial)
-    trial.register(clients)
+    program: "supervisor", clusterSizes: [1], recovers: false,
+    workload: { HealingClients($0) }
+  ) { trial, clients in
     clients.testsUpgrades = true
-    try trial.start()
-    try clients.begin()
+    try clients.awaitPrimary()
     clients.planUpgrades()
     let swarm = Swarm(trial)
     clients.newcomers = swarm.shape("script-newcomers", clients.newcomers, or: 0, 1)
     try clients.upgrade(to: swarm.shape("first-version", 2, or: 5))
     try clients.work(milliseconds: swarm.shape("pause", 500, or: 0))
-    try clients.upgrade(to: clients.version + 1)
+    try clients.upgrade(to: clients.checker.version + 1)
     try clients.settle()
     if trial.isComposed { try clients.failOverAroundUpgrade() }
   }.reaching("a primary steps down with requests in flight").composed()
@@ -179,22 +168,19 @@ extension Stage {
   private static let chaos = Scenario(
     "4F.chaos", "supervisor and instances crash, and messages are lost", points: 3,
     bound: "recover fully within \(HealingBounds.upgradeSeconds) s after the last fault", seeds: 50,
-    program: "supervisor", clusterSizes: [1]
-  ) { trial in
-    let clients = HealingClients(trial)
-    trial.register(clients)
+    program: "supervisor", clusterSizes: [1], recovers: false,
+    workload: { HealingClients($0) }
+  ) { trial, clients in
     clients.testsUpgrades = true
     clients.testsSharedHosts = true
-    try trial.start()
-    if trial.isComposed { return try clients.begin() }
+    if trial.isComposed { return try clients.awaitPrimary() }
     for phase in 0..<2 {
       try clients.endureFaults(Swarm(trial, phase: phase), rounds: 5)
-      try clients.run.endFaults()
+      try trial.endFaults()
       try clients.work(milliseconds: trial.choices.next(in: 200...1_000))
     }
     try trial.always {
-      try clients.run.endFaults()
-      // Whoever waits begins to wait now.
+      try trial.endFaults()
       try clients.upgrade(to: 2)
       // Without a limit, the run would never end if the upgrade left no primary.
       clients.patienceMilliseconds = trial.nowMilliseconds + HealingBounds.upgradeSeconds * 1_000
@@ -203,7 +189,7 @@ extension Stage {
       trial.crash(HealingClients.supervisor)
       trial.boot(HealingClients.supervisor)
       try trial.advance(milliseconds: HealingBounds.beatMilliseconds + 20)
-      try clients.letFall(
+      try clients.crash(
         trial.choices.element(of: HealingClients.instances),
         suspectedWithinMilliseconds: HealingBounds.slowDetectionSeconds * 1_000)
     }

@@ -3,16 +3,17 @@ import Runner
 import WeekSupport
 import Workloads
 
-extension HealingClients: StageDriver {
-  func takeOver() throws {
+extension HealingClients {
+  func continueScript() throws {
     let swarm = Swarm(trial)
-    (isPlanned, newcomers) = (false, swarm.shape("newcomers", 1, or: 0, 1))
+    (checker.isPlanned, newcomers) = (false, swarm.shape("newcomers", 1, or: 0, 1))
     // The script may have slowed down the store's links.
     trial.setAllLinks(LinkProfile())
-    if testsUpgrades { startUpgrade(to: version + swarm.shape("version-step", 1, or: 3)) }
+    if testsUpgrades { startUpgrade(to: checker.version + swarm.shape("version-step", 1, or: 3)) }
     try endureFaults(swarm, rounds: 6)
-    try trial.always {
-      try endFaults()
+  }
+
+  func requireGoals() throws {
       try requireNumber(withinMilliseconds: recoveryMilliseconds)
       try finishUpgrade(since: lastFaultMicroseconds)
       try requireTrustInAll()
@@ -22,25 +23,26 @@ extension HealingClients: StageDriver {
       try work(milliseconds: 4_000)
       try settle()
       planUpgrades()
-      try upgrade(to: version + 1)
+      try upgrade(to: checker.version + 1)
       try settle()
-    }
   }
 
   /// The supervisor must continue with a new epoch, and must not expect an upgrade that is complete to do anything.
   func audit() throws {
-    isPlanned = false
-    try requireDistinctEpochs()
+    guard testsFailover else { return }
+    checker.isPlanned = false
+    try checker.requireDistinctEpochs()
     try trial.restartForAudit(Self.restartable)
     try requireNumber(withinMilliseconds: recoveryMilliseconds)
-    if version > 1 { try upgrade(to: version) }
-    try requireDistinctEpochs()
+    if checker.version > 1 { try upgrade(to: checker.version) }
+    try checker.requireDistinctEpochs()
     guard testsSharedHosts, Swarm(trial).samples("shared-hosts", oneIn: 8) else { return }
     // A fixed timeout survives every other fault. After a restart, the supervisor has a new learning period.
     for node in Self.restartable { trial.crash(node) }
     try trial.pass(milliseconds: 1)
-    let watch = SilenceWatch(trial)
-    try watch.requireTrust(try watch.liveAMinute())
+    forgetHistory()
+    try trial.start()
+    try SilenceWatch(self).requireFewFalseSuspicions()
   }
 
   /// Runs the nemesis. No client has a deadline meanwhile.
@@ -71,7 +73,7 @@ extension HealingClients: StageDriver {
 
   /// From now on, no request may be lost or wait long.
   func planUpgrades() {
-    (isPlanned, patienceMilliseconds, newcomers) = (true, HealingBounds.patienceMilliseconds, 3)
+    (checker.isPlanned, patienceMilliseconds, newcomers) = (true, HealingBounds.patienceMilliseconds, 3)
     // A number takes long enough to be written for a primary to be told meanwhile that it is to retire.
     for instance in Self.instances {
       for (from, to) in [(Self.store, instance), (instance, Self.store)] {
@@ -82,9 +84,9 @@ extension HealingClients: StageDriver {
 
   func resumeInstances() { for instance in Self.instances { trial.command(.resume(node: instance)) } }
 
-  private func endFaults() throws {
+  func endFaults() throws {
     resumeInstances()
-    try run.endFaults()
+    try trial.endFaults()
   }
 
   private func requireTrustInAll() throws {
@@ -92,9 +94,9 @@ extension HealingClients: StageDriver {
     let seconds = 2 * HealingBounds.detectionMilliseconds / 1_000
     _ = try trial.advance(
       until: {
-        suspected.removeAll { suspicions.suspectedSince($0) == nil }
+        suspected.removeAll { checker.suspicions.suspectedSince($0) == nil }
         return suspected.isEmpty
       }, withinMilliseconds: seconds * 1_000)
-    if let node = suspected.first { throw neverTrusted(node, seconds: seconds) }
+    if let node = suspected.first { throw checker.neverTrusted(node, seconds: seconds) }
   }
 }

@@ -17,7 +17,7 @@ extension HealingClients {
   /// Crashes the primary together with a drawn second fault, and requires a number in time.
   func failOver() throws {
     try trial.always {
-      try run.raiseTheFallen()
+      try trial.endCrashes()
       try trial.advance(milliseconds: trial.choices.next(in: 2_500...4_000))
     }
     guard let primary = leaders.last else { return }
@@ -57,14 +57,14 @@ extension HealingClients {
   func failOverAroundUpgrade() throws {
     // Long enough for a detector to learn the heartbeats of a restarted instance.
     let learningMilliseconds = 4_000
-    isPlanned = false
+    checker.isPlanned = false
     newcomers = 1
     try trial.always {
       trial.setAllLinks(LinkProfile())
       try trial.advance(milliseconds: learningMilliseconds)
       try crashPrimaryUntilReplaced()
       try trial.advance(milliseconds: learningMilliseconds)
-      startUpgrade(to: version + 1)
+      startUpgrade(to: checker.version + 1)
       try trial.advance(milliseconds: trial.choices.next(in: 50...400))
       try crashPrimaryUntilReplaced()
       try finishUpgrade(since: trial.nowMicroseconds)
@@ -74,6 +74,6 @@ extension HealingClients {
   private func crashPrimaryUntilReplaced() throws {
     if let primary = leaders.last { trial.crash(primary) }
     try requireNumber(withinMilliseconds: HealingBounds.failoverMilliseconds)
-    try run.raiseTheFallen()
+    try trial.endCrashes()
   }
 }
