@@ -2,6 +2,7 @@ import Charts
 import Checkers
 import LabKit
 import Runner
+import Workloads
 
 /// The chart of stage 4F: how often a student's detector is wrong, and how soon it is right, beside every fixed timeout on the same
 /// beats.

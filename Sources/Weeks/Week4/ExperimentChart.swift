@@ -2,6 +2,7 @@ import Charts
 import LabKit
 import Platform
 import Runner
+import Workloads
 
 /// The chart of stage 4E: what the right builds do under a student's experiments. Of the others nothing is shown.
 enum ExperimentChart {

@@ -2,6 +2,7 @@ import Charts
 import LabKit
 import Localization
 import Runner
+import Workloads
 
 /// The chart of stage 4C: one run of 4C.promise from its beginning to its end, with the faults as spans.
 enum PromiseChart {

@@ -18,166 +18,150 @@ extension Stage {
 
   private static let alone = Scenario(
     "4D.alone", "clients send requests one at a time", points: 3, bound: answerBound, program: "bank",
-    clusterSizes: [BankBounds.nodes]
-  ) { trial in
-    let clients = BankClients(trial, isCalm: true)
+    clusterSizes: [BankBounds.nodes],
+    workload: { BankClients($0, isCalm: true) }
+  ) { trial, clients in
     clients.habits = .init(transfers: 4, readings: 1, transactions: 2, cents: 1...150)
     if trial.isComposed {
       trial.cancelHandOver()
       clients.habits = BankHabits(Swarm(trial))
       (clients.habits.repeatsPercent, clients.habits.repeatsNotes) = (0, true)
     }
-    try trial.start()
     for _ in 0..<25 { try clients.askAlone() }
-    try clients.closeInCalm()
   }.composed(oneIn: 2)
 
   private static let transfers = Scenario(
     "4D.transfers", "concurrent transfers and reads of all balances", points: 5,
     bound: "at least \(BankBounds.donePercent)% of transfers succeed; \(answerBound)", program: "bank",
-    clusterSizes: [BankBounds.nodes]
-  ) { trial in
-    let clients = BankClients(trial, clients: 5, isCalm: true)
+    clusterSizes: [BankBounds.nodes],
+    workload: { BankClients($0, clients: 5, isCalm: true) }
+  ) { trial, clients in
     clients.habits = .init(transfers: 6, readings: 1, cents: 1...20, restMilliseconds: 0...200)
-    try trial.start()
     try clients.work(milliseconds: 3_000)
     try clients.settle()
-    try trial.always { try clients.requireTransfers() }
-    try clients.closeInCalm()
+    try trial.always { try clients.checker.requireTransfers() }
   }
 
   private static let funds = Scenario(
     "4D.funds", "concurrent transfers compete for the same funds", points: 3, bound: answerBound,
     program: "bank",
-    clusterSizes: [BankBounds.nodes]
-  ) { trial in
-    let clients = BankClients(trial, isCalm: true)
+    clusterSizes: [BankBounds.nodes],
+    workload: { BankClients($0, isCalm: true) }
+  ) { trial, clients in
     clients.habits = .init(transfers: 6, readings: 1, cents: 50...100, restMilliseconds: 0...30)
-    try trial.start()
     try clients.spendTwice()
     for _ in 0..<3 {
       clients.habits.accounts = (0..<3).map { _ in trial.choices.element(of: AccountID.all) }
       try clients.work(milliseconds: 500)
     }
-    try clients.closeInCalm()
   }.composed()
 
   private static let linked = Scenario(
     "4D.linked", "two concurrent withdrawals from two linked accounts", points: 3, bound: answerBound,
-    program: "bank", clusterSizes: [BankBounds.nodes]
-  ) { trial in
-    let clients = BankClients(trial, isCalm: true, level: .serializable)
-    try trial.start()
+    program: "bank", clusterSizes: [BankBounds.nodes],
+    workload: { BankClients($0, isCalm: true, level: .serializable) }
+  ) { trial, clients in
     let accounts = trial.isComposed ? trial.choices.shuffled(AccountID.all) : AccountID.all
     for number in stride(from: 1, to: BankBounds.accounts, by: 2) {
       try clients.withdraw(from: [accounts[number - 1], accounts[number]])
     }
-    try clients.closeInCalm()
   }.reaching("two withdrawals from linked accounts overlap").composed(oneIn: 2)
 
   private static let between = Scenario(
     "4D.between", "nodes crash between any two effects", points: 4, bound: settleBound, program: "bank",
-    clusterSizes: [BankBounds.nodes]
-  ) { trial in
-    let clients = BankClients(trial)
+    clusterSizes: [BankBounds.nodes],
+    workload: { BankClients($0) }
+  ) { trial, clients in
     clients.habits = .init(transfers: 4, readings: 1, transactions: 1, repeatsPercent: 20)
-    try trial.start()
     for _ in 0..<6 {
-      if trial.isExtended { clients.run.strikeHalfway(trial.choices.next(in: trial.nodes)) }
+      if trial.isExtended { trial.planCrashBeforeLastWrite(of: trial.choices.next(in: trial.nodes)) }
       for _ in 0..<trial.choices.next(in: 1...2) {
-        clients.run.strike(
-          trial.choices.next(in: trial.nodes), at: trial.choices.element(of: [.persisted, .sent, .replied]),
+        trial.planCrash(
+of:           trial.choices.next(in: trial.nodes), at: trial.choices.element(of: [.persisted, .sent, .replied]),
           occurrence: trial.choices.next(in: 1...12))
       }
       try clients.work(milliseconds: trial.choices.next(in: 100...700))
       if clients.hasInterruptedRequest { trial.reachSituation() }
-      try clients.run.raiseTheFallen()
+      try trial.endCrashes()
       try clients.work(milliseconds: trial.choices.next(in: 100...700))
     }
-    if trial.takes(.fault) { try trial.always { try clients.transferInTwoLives() } }
-    try clients.closeInCalm()
+    if trial.takes(.fault) { try trial.always { try clients.transferAcrossRestart() } }
   }.reaching("a coordinator crashes between a request and its reply").extended(oneIn: 8).composed(oneIn: 3)
 
   private static let gone = Scenario(
     "4D.gone", "a node crashes while replying and stays down for long", points: 3, bound: settleBound,
-    program: "bank", clusterSizes: [BankBounds.nodes]
-  ) { trial in
-    let clients = BankClients(trial)
+    program: "bank", clusterSizes: [BankBounds.nodes],
+    workload: { BankClients($0) }
+  ) { trial, clients in
     clients.habits = .init(transfers: 5, readings: 1, restMilliseconds: 0...500)
-    try trial.start()
     if trial.isExtended {
       try clients.interruptTransfer()
-      try trial.wait(milliseconds: 180_000, work: clients.work(milliseconds:))
+      try trial.wait(milliseconds: 180_000, work: { try clients.work(milliseconds: $0) })
       try clients.work(milliseconds: 1_000)
       if clients.hasInterruptedRequest { trial.reachSituation() }
-      return try clients.closeInCalm()
+      return
     }
     // A promise holds for a minute as well. Nobody asks for anything then: soon every client would wait for who is gone.
     // Not in every run: a minute is long for nodes that look at the time every few milliseconds.
     let waitsAMinute = trial.choices.chance(partsPerMillion: 500_000)
     if waitsAMinute {
-      clients.run.strikeAfterWrite(trial.choices.next(in: trial.nodes), at: .replied)
+      trial.planCrashAfterFirstWrite(of: trial.choices.next(in: trial.nodes), at: .replied)
       try clients.work(milliseconds: 500)
-      try trial.wait(milliseconds: 60_000, work: clients.work(milliseconds:))
+      try trial.wait(milliseconds: 60_000, work: { try clients.work(milliseconds: $0) })
       try clients.work(milliseconds: 5_000)
-      try clients.run.raiseTheFallen()
+      try trial.endCrashes()
       try clients.work(milliseconds: 500)
     }
     for _ in 0..<(waitsAMinute ? 1 : 2) {
-      clients.run.strike(
-        trial.choices.next(in: trial.nodes), at: .replied, occurrence: trial.choices.next(in: 1...5))
+      trial.planCrash(
+of:         trial.choices.next(in: trial.nodes), at: .replied, occurrence: trial.choices.next(in: 1...5))
       // Somebody may hear of a decision only when the one who made it has begun anew.
       let away = trial.choices.next(in: trial.nodes)
       if trial.choices.chance(partsPerMillion: 500_000) { trial.isolate([away]) }
       try clients.work(milliseconds: trial.choices.next(in: 3_000...15_000))
       if clients.hasInterruptedRequest { trial.reachSituation() }
-      try clients.run.raiseTheFallen()
+      try trial.endCrashes()
       try clients.work(milliseconds: trial.choices.next(in: 10...200))
       trial.heal()
       try clients.work(milliseconds: trial.choices.next(in: 500...2_000))
     }
-    try clients.closeInCalm()
   }.reaching("a coordinator crashes between a request and its reply").extended(oneIn: 5).composed(oneIn: 3)
 
   private static let snapshot = Scenario(
     "4D.snapshot", "reads and appends under faults: snapshot isolation", points: 3,
-    bound: settleBound, program: "bank", clusterSizes: [BankBounds.nodes]
-  ) { trial in try transact(.snapshotIsolation, trial) }.composed()
+    bound: settleBound, program: "bank", clusterSizes: [BankBounds.nodes], workload: { BankClients($0, level: .snapshotIsolation) }, script: transact
+  ).composed()
 
   private static let serial = Scenario(
     "4D.serial", "reads and appends under faults: serializability", points: 3, bound: settleBound,
-    program: "bank", clusterSizes: [BankBounds.nodes]
-  ) { trial in try transact(.serializable, trial) }.composed(oneIn: 2)
+    program: "bank", clusterSizes: [BankBounds.nodes], workload: { BankClients($0, level: .serializable) }, script: transact
+  ).composed(oneIn: 2)
 
-  private static func transact(_ level: IsolationLevel, _ trial: Trial) throws {
-    let clients = BankClients(trial, level: level)
+  private static func transact(_ trial: Trial, _ clients: BankClients) throws {
     clients.habits = .init(
       transactions: 1, accounts: Array(AccountID.all.prefix(4)), restMilliseconds: 0...40)
     if trial.isComposed {
       let drawn = BankHabits(Swarm(trial, phase: 1))
       (clients.habits.accounts, clients.habits.maxSteps) = (drawn.accounts, drawn.maxSteps)
     }
-    try trial.start()
-    if trial.isComposed, level == .serializable { try clients.restartUnderReadLock() }
+    if trial.isComposed, clients.checker.level == .serializable { try clients.restartUnderReadLock() }
     for _ in 0..<2 {
       try clients.work(milliseconds: 500)
       if trial.choices.chance(partsPerMillion: 500_000) { trial.setAllLinks(.harsh) }
       try clients.work(milliseconds: 500)
       trial.setAllLinks(LinkProfile())
-      clients.run.strike(
-        trial.choices.next(in: trial.nodes), at: .persisted, occurrence: trial.choices.next(in: 1...12))
+      trial.planCrash(
+of:         trial.choices.next(in: trial.nodes), at: .persisted, occurrence: trial.choices.next(in: 1...12))
       try clients.work(milliseconds: 500)
-      try clients.run.raiseTheFallen()
+      try trial.endCrashes()
     }
-    try clients.closeInCalm()
   }
 
   private static let long = Scenario(
     "4D.long", "five minutes of transfers, reads and faults", points: 3, bound: settleBound, seeds: 10,
-    program: "bank", clusterSizes: [BankBounds.nodes], isShrunk: false
-  ) { trial in
-    let clients = BankClients(trial)
-    try trial.start()
+    program: "bank", clusterSizes: [BankBounds.nodes], isShrunk: false,
+    workload: { BankClients($0) }
+  ) { trial, clients in
     if trial.isExtended { return try endureLastingFaults(clients) }
     for phase in 0..<20 {
       let swarm = Swarm(trial, phase: phase)
@@ -186,11 +170,10 @@ extension Stage {
         accounts: swarm.setting("accounts", AccountID.all, or: Array(AccountID.all.prefix(2))),
         restMilliseconds: 0...3_000, repeatsPercent: swarm.rate("retries", 10, or: 50))
       try Nemesis(swarm, FaultTargets(allOf: trial))
-        .run(rounds: 6, milliseconds: 200...3_000, work: clients.work(milliseconds:))
-      try clients.run.endFaults()
+        .run(rounds: 6, milliseconds: 200...3_000) { try clients.work(milliseconds: $0) }
+      try clients.endFaults()
       try clients.work(milliseconds: max(1_000, (phase + 1) * 15_000 - trial.nowMilliseconds))
     }
-    try clients.closeInCalm()
   }.extended(oneIn: 2)
 
   /// A busier bank than usual, so that an outage or a slowdown begins with transactions in progress.
@@ -203,10 +186,9 @@ extension Stage {
         restMilliseconds: 0...600, repeatsPercent: swarm.rate("retries", 10, or: 50))
       clients.addOneTimeClients(6)
       try Nemesis(swarm, FaultTargets(allOf: clients.trial))
-        .run(rounds: 4, milliseconds: 200...1_000, work: clients.work(milliseconds:))
-      try clients.run.endFaults()
+        .run(rounds: 4, milliseconds: 200...1_000) { try clients.work(milliseconds: $0) }
+      try clients.endFaults()
       try clients.work(milliseconds: 3_000)
     }
-    try clients.closeInCalm()
   }
 }

@@ -2,6 +2,7 @@ import Checkers
 import Curriculum
 import LabKit
 import Runner
+import Workloads
 
 extension Stage {
   /// 4E: the experiment (Basiri et al., "Chaos Engineering", IEEE Software, 2016).

@@ -1,6 +1,7 @@
 import Checkers
 import Curriculum
 import WeekSupport
+import Workloads
 
 extension Week {
   /// Week 4, for the registry.

@@ -1,6 +1,7 @@
 import Checkers
 import LabKit
 import Runner
+import Workloads
 
 /// Checks the kinds of response that the back proxy sends to the front proxy, on any links.
 struct ProxyResponses: Checker {

@@ -1,5 +1,6 @@
 import Checkers
 @_spi(Checker) import LabKit
+import Workloads
 
 extension ExperimentProblem {
   /// The requirement that an experiment with this problem breaks.

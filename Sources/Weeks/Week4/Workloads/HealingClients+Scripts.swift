@@ -1,6 +1,7 @@
 import Checkers
 import LabKit
 import Runner
+import Workloads
 
 extension HealingClients {
   /// Waits for a primary, and a while longer, so that the supervisor learns the heartbeat intervals.

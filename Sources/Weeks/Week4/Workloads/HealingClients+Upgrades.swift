@@ -1,6 +1,7 @@
 import Checkers
 import LabKit
 import Runner
+import Workloads
 
 /// The operator, who asks for upgrades.
 extension HealingClients {

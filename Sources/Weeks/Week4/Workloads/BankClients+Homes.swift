@@ -16,7 +16,7 @@ extension BankClients {
     let account = accounts[0]
     let others = accounts.filter { $0.home != account.home }
     // Transfers out of this one are not refused, unless linked withdrawals have emptied the whole bank.
-    let richest = others.max { ledger.balance(of: "\($0)") < ledger.balance(of: "\($1)") } ?? accounts[1]
+    let richest = others.max { checker.ledger.balance(of: "\($0)") < checker.ledger.balance(of: "\($1)") } ?? accounts[1]
     let coordinator = trial.choices.element(of: others).home.number
     try requireStorage(of: account, payingFrom: richest, through: coordinator)
     try requireNoCommitWithoutHome(of: account, along: richest, through: coordinator)
@@ -37,16 +37,8 @@ extension BankClients {
     // A balance is too small to weigh, but changing it takes a write.
     let write = trial.watch(Watch(.persisted, on: home)) { _, _ in }
     guard try serve(.transfer(cents: 1, from: source, to: account), at: coordinator) == .done else { return }
-    guard
-      try trial.advance(
-        until: { trial.hits(of: write) > 0 }, withinMilliseconds: BankBounds.settleMilliseconds)
-    else {
-      throw Violation(
-        .accountsAreStoredAtHome,
-        seen:
-          "A transfer to \(account) has committed, but its home n\(home) has persisted nothing since the request.",
-        subjects: [Subject(.account, account)], nodes: [NodeID(home)])
-    }
+    let hasWritten = try trial.advance(until: { trial.hits(of: write) > 0 }, withinMilliseconds: BankBounds.settleMilliseconds)
+    if !hasWritten { throw checker.unstoredTransfer(to: account) }
     // A node that saves only the latest request has lost the notes by now.
     try trial.require(
       notes, onDiskOf: home, withinMilliseconds: BankBounds.settleMilliseconds,
@@ -61,7 +53,7 @@ extension BankClients {
   {
     let home = account.home.number
     // The scenarios without faults pass before the handout's step that persists the prepared state.
-    if isCalm {
+    if checker.isCalm {
       trial.isolate([home])
     } else {
       trial.watch(Watch(.persisted, on: home)) { [unowned trial] _, _ in
@@ -86,17 +78,7 @@ extension BankClients {
         try notes(of: other, through: coordinator, number: 2).map { $0.count > before.count } ?? false
     }
     guard hasCommitted else { return }
-    let isolated: Text = """
-      A request to \(operation.message) has taken effect, although n\(home), the home of \(account), has been \
-      isolated since before it was sent.
-      """
-    let unprepared: Text = """
-      A request to \(operation.message) has taken effect, although n\(home), the home of \(account), has \
-      persisted nothing since it was sent.
-      """
-    throw Violation(
-      .everyParticipantPrepares, seen: isCalm ? isolated : unprepared,
-      subjects: [Subject(.account, account)], nodes: [NodeID(coordinator), NodeID(home)])
+throw checker.committed(operation, withoutHomeOf: account, through: coordinator)
   }
 
   /// Nil if the read aborts or waits, as it may for a lock.
