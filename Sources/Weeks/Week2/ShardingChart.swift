@@ -38,15 +38,14 @@ public struct ShardingChart: Sendable {
 
   static let plan = ChartPlan("your ring compared with ranges and a directory") { runner in
     let hash = PlacementHash(seed: runner.baseSeed)
-    return runner.observe("2B.chart", program: "placement") { try ring($0, hash: hash) }
+    return runner.observe("2B.chart", program: "placement", workload: { PlacementRun($0, keys, hash: hash) }) { _, run in try ring(run) }
       .map { chart(ring: $0, hash: hash) }
   }
 
   // MARK: The four placements
 
   /// The student's own ring, asked through its probe.
-  private static func ring(_ trial: Trial, hash: PlacementHash) throws -> Owners {
-    let run = try PlacementRun(trial, keys, hash: hash)
+  private static func ring(_ run: PlacementRun) throws -> Owners {
     try run.add(nodes)
     let before = try run.owners()
     try run.add(comer)

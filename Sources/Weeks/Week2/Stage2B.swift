@@ -12,9 +12,9 @@ extension Stage {
 
   private static let owner = Scenario(
     "2B.owner", "every key has one owner as nodes join and leave", points: 1,
-    bound: "the owner is first in the key's preference list", program: "placement", clusterSizes: [1]
-  ) { trial in
-    let run = try PlacementRun(trial, keys: 50)
+    bound: "the owner is first in the key's preference list", program: "placement", clusterSizes: [1], recovers: false,
+    workload: { PlacementRun($0, keys: 50) }
+  ) { trial, run in
     _ = (try run.owners(), try run.lists(1))
     var servers = run.servers(8)
     try run.add(servers[0])
@@ -41,9 +41,9 @@ extension Stage {
     "2B.balance",
     "\(PlacementBounds.balancedKeys) keys are spread evenly over \(PlacementBounds.balancedNodes) nodes",
     points: 3, bound: "each node owns at most \(PlacementBounds.mostKeysPercent) % of the mean key count",
-    program: "placement", clusterSizes: [1]
-  ) { trial in
-    let run = try PlacementRun(trial, keys: PlacementBounds.balancedKeys)
+    program: "placement", clusterSizes: [1], recovers: false,
+    workload: { PlacementRun($0, keys: PlacementBounds.balancedKeys) }
+  ) { trial, run in
     try run.add(run.servers(PlacementBounds.balancedNodes))
     let owners = try run.owners()
     let counts = counts(owners)
@@ -62,28 +62,26 @@ extension Stage {
       each node owns \(PlacementBounds.weightedPercent.lowerBound) to \
       \(PlacementBounds.weightedPercent.upperBound) % of its fair share
       """, program: "placement",
-    clusterSizes: [1]
-  ) { trial in
-    let run = try PlacementRun(trial, keys: 2_000)
+    clusterSizes: [1], recovers: false,
+    workload: { PlacementRun($0, keys: 2_000) }
+  ) { _, run in
     let servers = run.servers(6)
     // The first two are sure to differ.
     for (server, weight) in zip(servers, [1, 4, 3, 2, 2, 4]) { try run.add(server, weight: weight) }
     var owners: [Int] = []
-    func judge() throws {
+    func checkShares() throws {
       owners = try run.owners()
       let (counts, weights) = (counts(owners), run.weights[1])
       let total = weights.values.reduce(0, +)
       for (server, weight) in weights.sorted(by: { $0.key < $1.key }) {
-        try run.requireShare(
-          counts[server, default: 0], of: (weight, total), within: PlacementBounds.weightedPercent,
-          .keysFollowWeights, server: server, "n\(server) (weight \(weight) of \(total) in total)")
+        try run.checker.requireShare(counts[server, default: 0], of: server, weight: weight, total: total)
       }
     }
-    try judge()
-    // Whoever is added again has the new weight.
+    try checkShares()
+    // A server that is added again has the new weight.
     try run.add(servers[0], weight: 4)
     try run.add(servers[1], weight: 1)
-    try judge()
+    try checkShares()
     try run.requireOwnersToStay(owners)
   }
 
@@ -95,39 +93,28 @@ extension Stage {
       the new node owns \(PlacementBounds.movedPercent.lowerBound) to \
       \(PlacementBounds.movedPercent.upperBound) % of its fair share
       """, program: "placement",
-    clusterSizes: [1]
-  ) { trial in
-    let run = try PlacementRun(trial, keys: 600)
+    clusterSizes: [1], recovers: false,
+    workload: { PlacementRun($0, keys: 600) }
+  ) { trial, run in
     let servers = run.servers(trial.choices.next(in: 8...11))
     try run.add(Array(servers.dropLast(3)))
     var before = try run.lists(3)
     for server in servers.suffix(3) {
       try run.add(server)
       let after = try run.lists(3)
-      try run.requireSame(
-        after.map { $0.filter { $0 != server } },
-        zip(before, after).map { Array($0.prefix($1.count { $0 != server })) },
-        .joinMinimalMovement
-      ) { key, actual, expected in
-        """
-        After n\(server) joined, the other nodes in the preference list of key \(key) must still be \
-        \(expected), but they are \(actual).
-        """
-      }
+      try run.checker.requireMinimalMovement(from: before, to: after, joining: server)
       before = after
       let taken = after.count { $0[0] == server }
-      try run.requireShare(
-        taken, of: (1, run.members().count), within: PlacementBounds.movedPercent,
-        .joinFairShare, server: server, "n\(server) (one of \(run.members().count) nodes)")
+      try run.checker.requireShare(taken, joining: server, members: run.members().count)
     }
   }
 
   private static let leave = Scenario(
     "2B.leave", "when a node leaves, only its keys move", points: 2,
     bound: "adding the node back restores the same placement", seeds: 60, program: "placement",
-    clusterSizes: [1]
-  ) { trial in
-    let run = try PlacementRun(trial, keys: 300)
+    clusterSizes: [1], recovers: false,
+    workload: { PlacementRun($0, keys: 300) }
+  ) { trial, run in
     let servers = run.servers(trial.choices.next(in: 5...9))
     try run.add(servers)
     let whole = try run.lists(3)
@@ -135,28 +122,11 @@ extension Stage {
     for server in servers.prefix(2) {
       try run.remove(server)
       let after = try run.lists(3)
-      try run.requireSame(
-        zip(before, after).map { list, now in
-          Array(now.prefix(list.count { $0 != server }))
-        }, before.map { $0.filter { $0 != server } },
-        .leaveMinimalMovement
-      ) { key, actual, expected in
-        """
-        After n\(server) was removed, the preference list of key \(key) must start with its remaining \
-        nodes, \(expected), but it starts with \(actual).
-        """
-      }
+      try run.checker.requireMinimalMovement(from: before, to: after, removing: server)
       before = after
     }
     try run.add(Array(servers.prefix(2)))
-    try run.requireSame(
-      try run.lists(3), whole, .rejoinSameKeys
-    ) { key, actual, expected in
-      """
-      After \(run.shown(Array(servers.prefix(2)))) were removed and added again, the preference list of \
-      key \(key) must be \(expected) as before, but it is \(actual).
-      """
-    }
+    try run.checker.requireRestored(run.lists(3), to: whole, rejoining: Array(servers.prefix(2)))
   }
   .composed()
 
@@ -165,23 +135,16 @@ extension Stage {
   private static let list = Scenario(
     "2B.list", "replicas are placed on distinct nodes", points: 1,
     bound: "the requested number of nodes, or all if there are fewer",
-    program: "placement", clusterSizes: [1]
-  ) { trial in
-    let run = try PlacementRun(trial, keys: 50)
+    program: "placement", clusterSizes: [1], recovers: false,
+    workload: { PlacementRun($0, keys: 50) }
+  ) { trial, run in
     for (number, server) in run.servers(6).enumerated() {
       try run.add(server, weight: trial.isExtended ? trial.choices.next(in: 1...4) : 1)
       let count = trial.choices.next(in: 1...5)
       let lists = try run.lists(count)
       // A longer list goes on where a shorter one ends.
       let longer = try run.lists(count + 2)
-      try run.requireSame(
-        longer.map { Array($0.prefix(count)) }, lists, .preferenceListPrefix
-      ) { key, actual, expected in
-        """
-        On a ring of size \(number + 1), the preference list of key \(key) with count \(count) is \
-        \(expected). A longer list must start the same way, but it starts with \(actual).
-        """
-      }
+      try run.checker.requirePrefixes(lists, of: longer, count: count, ringSize: number + 1)
     }
   }
   .extended(oneIn: 10)
@@ -191,9 +154,9 @@ extension Stage {
   private static let order = Scenario(
     "2B.order", "placement does not depend on the order nodes were added in", points: 1,
     bound: "all preference lists are identical",
-    seeds: 60, program: "placement", clusterSizes: [2]
-  ) { trial in
-    let run = try PlacementRun(trial, keys: 150)
+    seeds: 60, program: "placement", clusterSizes: [2], recovers: false,
+    workload: { PlacementRun($0, keys: 150) }
+  ) { _, run in
     try run.buildAlike(run.servers(5))
   }
   .composed()
@@ -201,9 +164,9 @@ extension Stage {
   private static let processes = Scenario(
     "2B.processes", "every process computes the same placement", points: 1,
     bound: "all preference lists are identical", seeds: 60, program: "placement",
-    clusterSizes: [2, 3], isScattered: true
-  ) { trial in
-    let run = try PlacementRun(trial, keys: 150)
+    clusterSizes: [2, 3], isScattered: true, recovers: false,
+    workload: { PlacementRun($0, keys: 150) }
+  ) { _, run in
     try run.buildAlike(run.servers(5))
   }
   .composed()
@@ -211,36 +174,23 @@ extension Stage {
   private static let collisions = Scenario(
     "2B.collisions", "virtual nodes collide under a small hash range", points: 1,
     bound: "hashes have only \(PlacementBounds.collidingBits) bits", seeds: 60, program: "placement",
-    clusterSizes: [2]
+    clusterSizes: [2], recovers: false
   ) { trial in
+    let run = PlacementRun(trial, keys: 150, hash: PlacementHash(seed: trial.choices.next(), bits: PlacementBounds.collidingBits))
+    return run
+  } script: { trial, run in
     let bits = PlacementBounds.collidingBits
-    let run = try PlacementRun(
-      trial, keys: 150, hash: PlacementHash(seed: trial.choices.next(), bits: bits))
     let servers = run.servers(trial.isExtended ? 8 : 4)
     let lists = try run.buildAlike(servers)
     if trial.isExtended { try run.requireOwnerFirst() }
-    // Whoever goes takes nothing of the others' along.
     let gone = servers[trial.choices.next(in: 0...3)]
     try run.remove(gone)
-    try run.requireSame(
-      try run.lists(servers.count), lists.map { $0.filter { $0 != gone } },
-      .leaveMinimalMovement
-    ) { key, actual, expected in
-      """
-      After n\(gone) was removed, the preference list of key \(key) must start with its remaining \
-      nodes, \(expected), but it starts with \(actual).
-      """
-    }
+    try run.checker.requireMinimalMovement(from: lists, to: run.lists(servers.count), removing: gone)
     // The lists come from the hash function that was given.
     try run.begin(PlacementHash(seed: trial.choices.next(), bits: bits))
     try run.add(servers)
     guard try run.lists(servers.count) != lists || run.followsWiderHash(servers) else {
-      throw run.broken(
-        .providedHashFunction,
-        """
-        A different hash function must change the placement, but all \(run.keys.count) keys kept their \
-        preference lists. Check that the ring uses the function passed to `init(hash:)`.
-        """)
+throw run.checker.ignoredHashFunction()
     }
   }
   .extended(oneIn: 5)
@@ -258,24 +208,11 @@ extension PlacementRun {
     let gone = trial.choices.element(of: members())
     try remove(gone)
     let after = try owners(ofFirst: 100)
-    guard let key = after.indices.first(where: { before[$0] != gone && before[$0] != after[$0] }) else {
-      return
-    }
-    throw broken(
-      .leaveMinimalMovement, key: key, servers: [before[key], after[key]],
-      "After n\(gone) was removed, key \(name(key)) must still belong to n\(before[key]), but it belongs to n\(after[key])."
-    )
+try checker.requireOwnersToStay(from: before, to: after, removing: gone)
   }
 
   fileprivate func requireOwnerFirst() throws {
-    try requireSame(
-      try lists(1), try owners().map { [$0] }, .ownerFirst
-    ) { key, actual, expected in
-      """
-      The preference list of key \(key) must start with its owner, \(expected), but it starts with \
-      \(actual).
-      """
-    }
+    try checker.requireOwnersFirst(in: lists(1), owners: owners())
   }
 
   /// Whether the lists depend on the key and on a 16-bit hash function. With thousands of virtual nodes, every server is at
@@ -302,14 +239,7 @@ extension PlacementRun {
       try remove(visitor, at: node)
       let mine = try self.lists(servers.count, at: node)
       if node > 1 {
-        try requireSame(
-          lists, mine, .deterministicPlacement, at: [node, 1]
-        ) { key, first, other in
-          """
-          The preference list of key \(key) must be the same everywhere, but it is \(first) on n1 and \
-          \(other) on n\(node), which reached the same nodes and weights by other additions and removals.
-          """
-        }
+        try checker.requireAgreement(of: mine, at: node, with: lists)
       }
       lists = node > 1 ? lists : mine
     }
