@@ -147,12 +147,11 @@ extension Stage {
 
   private static let cart = Scenario(
     "2D.cart", "merging carts loses no items", points: 3, bound: "the same result in any merge order",
-    program: "cart", clusterSizes: [1]
-  ) { trial in
-    let run = try CartRun(trial)
+    program: "cart", clusterSizes: [1], recovers: false, workload: { CartClient($0) }
+  ) { trial, run in
     let items = ["tea", "rice", "soap", "salt"]
     for _ in 0..<24 {
-      let parents = run.siblings(trial.choices.next(in: 1...3))
+      let parents = run.checker.siblings(trial.choices.next(in: 1...3))
       try run.requireSame(parents)
       let some = trial.choices.shuffled(items).prefix(2)
       switch trial.choices.next(in: 0...3) {

@@ -2,8 +2,8 @@ import Checkers
 import LabKit
 import Runner
 
-/// Versions of a cart under test, held by a probe, and what each of them may and must hold.
-final class CartRun {
+/// Checks what each version of a cart may and must hold.
+final class CartChecker: RunChecker {
   /// An item that was added, once.
   private struct Addition: Hashable {
     let item: String
@@ -17,25 +17,21 @@ final class CartRun {
     /// The versions that it came from, and those they came from.
     let ancestors: Set<Int>
     let additions: Set<Addition>
-    /// Additions that were known to whoever removed their item.
+    /// Additions that were known to the change that removed their item.
     let removed: Set<Addition>
 
     var words: Text { ancestors.isEmpty ? "the empty cart" : Text(verbatim: StoreWords.cart(items)) }
   }
 
-  private let trial: Trial
+  let trial: Trial
   private var versions: [Int: Version] = [:]
   private var additions = 0
   /// When the probe last replied.
-  private var replyMicroseconds: Int = 0
+  var replyMicroseconds: Int = 0
   private var history: CartHistory = CartHistory()
 
-  init(_ trial: Trial) throws {
+  init(_ trial: Trial) {
     self.trial = trial
-    try trial.always {
-      trial.boot(trial.nodes)
-      try trial.advance(milliseconds: 1)
-    }
     versions[0] = Version(items: [], ancestors: [], additions: [], removed: [])
   }
 
@@ -46,9 +42,8 @@ final class CartRun {
     return some.filter { one in !some.contains { versions[$0]?.ancestors.contains(one) ?? false } }.sorted()
   }
 
-  /// Merges versions, changes what comes of it, and judges it.
-  func change(_ parents: [Int], add added: [String] = [], remove removed: [String] = []) throws {
-    let reply = try ask(parents, add: added, remove: removed)
+  /// Checks and records the version that came of merging some versions and changing the result.
+  func check(_ reply: CartReply, merging parents: [Int], added: [String], removed: [String]) throws {
     let known = parents.compactMap { versions[$0] }
     let all = known.reduce(into: Set<Addition>()) { $0.formUnion($1.additions) }
     let gone = known.reduce(into: Set<Addition>()) { $0.formUnion($1.removed) }
@@ -62,28 +57,28 @@ final class CartRun {
     var merged: Text { list(known.map(\.words)) }
     for addition in all.subtracting(gone).sorted(by: { $0.number < $1.number })
     where !items.contains(addition.item) && !removed.contains(addition.item) {
-      throw broken(
-        .cartKeepsAddedItems, about: addition.item, addedIn: addition.version,
-        """
+      throw violation(
+.cartKeepsAddedItems,
+"""
         Merging \(merged) gave \(shown(items)), which lacks \"\(addition.item)\". That item must \
         stay, because no remove had seen its addition in version \(addition.version).
-        """)
+        """, item: addition.item, addedIn: addition.version)
     }
     for item in added where !items.contains(item) && !removed.contains(item) {
-      throw broken(
-        .cartKeepsAddedItems, about: item,
-        "Adding \"\(item)\" to \(merged) gave \(shown(items)), which lacks that item.")
+      throw violation(
+.cartKeepsAddedItems,
+"Adding \"\(item)\" to \(merged) gave \(shown(items)), which lacks that item.", item: item)
     }
     for item in removed where items.contains(item) {
-      throw broken(
-        .cartRemovesItems, about: item,
-        "Removing \"\(item)\" from \(merged) gave \(shown(items)), which still contains that item.")
+      throw violation(
+.cartRemovesItems,
+"Removing \"\(item)\" from \(merged) gave \(shown(items)), which still contains that item.", item: item)
     }
     for item in items.sorted()
     where !added.contains(item) && !known.contains(where: { $0.items.contains(item) }) {
-      throw broken(
-        .cartMergeAddsNothing, about: item,
-        "Merging \(merged) gave \(shown(items)), but none of the merged versions contains \"\(item)\".")
+      throw violation(
+.cartMergeAddsNothing,
+"Merging \(merged) gave \(shown(items)), but none of the merged versions contains \"\(item)\".", item: item)
     }
     var additions = all
     for item in added where !removed.contains(item) {
@@ -94,11 +89,8 @@ final class CartRun {
       removed: gone.union(all.filter { removed.contains($0.item) }))
   }
 
-  /// Merges the same versions in another order, some of them twice: it must come to the same.
-  func requireSame(_ parents: [Int]) throws {
-    let first = try ask(parents)
-    let other = trial.choices.shuffled(parents + parents.prefix(trial.choices.next(in: 1...parents.count)))
-    let second = try ask(other)
+  /// The same versions must give the same cart in another order, and with repetitions.
+  func requireSame(_ first: CartReply, merging parents: [Int], _ second: CartReply, merging other: [Int]) throws {
     guard first.items == second.items else {
       let words = list(other.compactMap { versions[$0]?.words })
       throw mismatch(
@@ -110,11 +102,10 @@ final class CartRun {
         """
       )
     }
-    // Parts first, and then the whole.
-    let middle = trial.choices.next(in: 1...parents.count)
-    let left = try ask(Array(parents[..<middle]))
-    let right = middle < parents.count ? try ask(Array(parents[middle...])) : left
-    let third = try ask([right.version, left.version])
+  }
+
+  /// They must also give the same cart if they are merged in two groups first.
+  func requireSame(_ first: CartReply, merging parents: [Int], grouped third: CartReply) throws {
     guard first.items == third.items else {
       throw mismatch(
         first, third, merging: parents,
@@ -132,39 +123,21 @@ final class CartRun {
     return Addition(item: item, number: additions, version: version)
   }
 
-  private func ask(_ parents: [Int], add added: [String] = [], remove removed: [String] = []) throws
-    -> CartReply
-  {
-    let number = trial.request(
-      CartRequest.change(parents, add: added, remove: removed), to: 1, isStep: false)
-    guard try trial.advance(until: { trial.replies[number] != nil }, withinMilliseconds: 10),
-      let reply = trial.replies[number]
-    else { throw NotExercised("the probe did not reply") }
-    replyMicroseconds = reply.timeMicroseconds
-    return try CartReply(wireBytes: reply.body)
-  }
-
   private func shown(_ items: Set<String>) -> String { StoreWords.cart(items) }
-
-  /// A violation in the latest change.
-  private func broken(
-    _ requirement: Requirement, about item: String, addedIn version: Int? = nil, _ seen: Text
-  ) -> Violation {
-    history.explaining(violation(requirement, seen), item: item, upTo: history.latest, including: version)
-  }
 
   /// Two merges of the same versions have different results.
   private func mismatch(_ first: CartReply, _ second: CartReply, merging parents: [Int], _ seen: Text)
     -> Violation
   {
-    let violation = violation(.cartMergeLaws, seen)
+    let violation = violation(.cartMergeLaws, seen, at: [1], witnesses: [latestReply])
     guard let item = Set(first.items).symmetricDifference(second.items).min() else { return violation }
     return history.explaining(violation, item: item, upTo: parents)
   }
 
-  private func violation(_ requirement: Requirement, _ seen: Text) -> Violation {
-    Violation(
-      requirement, seen: seen, nodes: [NodeID(1)],
-      witnesses: [.event(node: NodeID(1), microseconds: replyMicroseconds)])
+  private var latestReply: Violation.Witness { .event(node: NodeID(1), microseconds: replyMicroseconds) }
+
+  /// A violation in the latest change.
+  private func violation(_ requirement: Requirement, _ seen: Text, item: String, addedIn version: Int? = nil) -> Violation {
+    history.explaining(violation(requirement, seen, at: [1], witnesses: [latestReply]), item: item, upTo: history.latest, including: version)
   }
 }
