@@ -13,10 +13,9 @@ extension Stage {
   private static let calm = Scenario(
     "2C.calm", "any node can read and write any key", points: 3,
     bound: "each request succeeds within \(StoreBounds.successMilliseconds) ms", seeds: 40, program: "store",
-    clusterSizes: [3, 5, 7]
-  ) { trial in
-    let clients = StoreClients(trial)
-    try clients.start()
+    clusterSizes: [3, 5, 7], recovers: false,
+    workload: { StoreClients($0) }
+  ) { trial, clients in
     // Students pass this scenario before their requests have timeouts.
     trial.cancelHandOver()
     if trial.isExtended, !trial.isComposed {
@@ -28,8 +27,8 @@ extension Stage {
       let key = round % 3
       for node in trial.choices.shuffled(Array(trial.nodes)).prefix(3) {
         let client = trial.choices.next(in: 0...3)
-        try clients.demandRead(key, by: client, through: node)
-        try clients.demandWrite(
+        try clients.requireRead(key, by: client, through: node)
+        try clients.requireWrite(
           key, by: client, through: trial.choices.next(in: trial.nodes))
       }
     }
@@ -41,10 +40,9 @@ extension Stage {
   private static let lag = Scenario(
     "2C.lag", "requests do not wait for a replica that lags by seconds", points: 3,
     bound: "each request succeeds within \(StoreBounds.successMilliseconds) ms", seeds: 32, program: "store",
-    clusterSizes: [3, 5]
-  ) { trial in
-    let clients = StoreClients(trial, StoreBehaviour(keys: 2, quorums: [(2, 2), (1, 1)]))
-    try clients.start()
+    clusterSizes: [3, 5], recovers: false,
+    workload: { StoreClients($0, StoreBehaviour(keys: 2, quorums: [(2, 2), (1, 1)])) }
+  ) { trial, clients in
     for _ in 0..<3 {
       let slow = trial.choices.next(in: trial.nodes)
       trial.slow(slow)
@@ -53,9 +51,9 @@ extension Stage {
         let reached = clients.replicas - 1
         let (reader, writer) = (trial.choices.next(in: 0...3), trial.choices.next(in: 0...3))
         let node = others[trial.choices.next(in: 0...(others.count - 1))]
-        try clients.demandRead(key, by: writer, through: node, nodes: reached)
-        try clients.demandWrite(key, by: writer, through: node, nodes: reached)
-        try clients.demandRead(
+        try clients.requireRead(key, by: writer, through: node, nodes: reached)
+        try clients.requireWrite(key, by: writer, through: node, nodes: reached)
+        try clients.requireRead(
           key, by: reader, through: others[trial.choices.next(in: 0...(others.count - 1))], nodes: reached)
       }
       trial.setAllLinks(LinkProfile())
@@ -66,10 +64,9 @@ extension Stage {
 
   private static let quorum = Scenario(
     "2C.quorum", "each request sets its own R or W, counted in replicas", points: 4,
-    bound: "no request succeeds with too few replicas", seeds: 48, program: "store", clusterSizes: [2, 3, 5]
-  ) { trial in
-    let clients = StoreClients(trial, StoreBehaviour(keys: 2))
-    try clients.start()
+    bound: "no request succeeds with too few replicas", seeds: 48, program: "store", clusterSizes: [2, 3, 5], recovers: false,
+    workload: { StoreClients($0, StoreBehaviour(keys: 2)) }
+  ) { trial, clients in
     if trial.isExtended { return try clients.requireTimeoutUnderLoad() }
     for round in 0..<4 {
       let key = round % 2
@@ -82,8 +79,8 @@ extension Stage {
         let node = inside[trial.choices.next(in: 0...(inside.count - 1))]
         let client = trial.choices.next(in: 0...3)
         if count <= reached {
-          try clients.demandRead(key, by: client, through: node, quorum: count, nodes: reached)
-          try clients.demandWrite(key, by: client, through: node, quorum: count, nodes: reached)
+          try clients.requireRead(key, by: client, through: node, quorum: count, nodes: reached)
+          try clients.requireWrite(key, by: client, through: node, quorum: count, nodes: reached)
         } else {
           try clients.forbidRead(key, by: client, through: node, quorum: count, nodes: reached)
           try clients.forbidWrite(key, by: client, through: node, quorum: count, nodes: reached)
@@ -99,12 +96,13 @@ extension Stage {
 
   private static let overlap = Scenario(
     "2C.overlap", "R + W > N: reads see the latest write despite loss and delay", points: 3,
-    seeds: 56, program: "store", clusterSizes: [3, 5]
+    seeds: 56, program: "store", clusterSizes: [3, 5], recovers: false
   ) { trial in
     let clients = StoreClients(
       trial, StoreBehaviour(quorums: [(1, 3), (2, 2), (3, 1)], restMilliseconds: 0...20))
     trial.setAllLinks(.harsh)
-    try clients.start()
+    return clients
+  } script: { trial, clients in
     for _ in 0..<6 {
       // Whoever takes the newest for the one with the latest time loses writes, and who measures time by such a clock has none.
       for node in trial.nodes {
@@ -119,10 +117,9 @@ extension Stage {
 
   private static let crash = Scenario(
     "2C.crash", "nodes crash between two effects and restart", points: 3, seeds: 80, program: "store",
-    clusterSizes: [3, 5]
-  ) { trial in
-    let clients = StoreClients(trial, StoreBehaviour(keys: 2, quorums: [(2, 2), (1, 3)]))
-    try clients.start()
+    clusterSizes: [3, 5], recovers: false,
+    workload: { StoreClients($0, StoreBehaviour(keys: 2, quorums: [(2, 2), (1, 3)])) }
+  ) { trial, clients in
     if trial.isExtended { return try clients.writeWhileSecondReplicaCrashes() }
     for round in 0..<8 {
       let (key, client) = (round % 2, trial.choices.next(in: 0...3))
@@ -130,21 +127,19 @@ extension Stage {
       trial.setAllLinks(.lossy)
       if trial.choices.chance(partsPerMillion: 500_000) {
         // Its next life knows nothing of what it asks now.
-        clients.strike(holders[0], occurrence: 1)
+        trial.planCrash(of: holders[0])
         try clients.write(key, by: (client + 1) % 4, through: holders[0])
-        try clients.raiseTheFallen()
+        try clients.restartCrashedMembers()
       }
       try clients.read(key, by: client, through: holders[0])
       if trial.choices.chance(partsPerMillion: 300_000) {
-        clients.strikeHalfway(holders)
+        for node in holders { trial.planCrashBeforeLastWrite(of: node) }
       } else {
-        clients.strike(
-          holders[trial.choices.next(in: 0...1)], at: trial.choices.element(of: [.persisted, .replied]),
-          occurrence: 1)
+        trial.planCrash(of: holders[trial.choices.next(in: 0...1)], at: trial.choices.element(of: [.persisted, .replied]))
       }
       try clients.write(key, by: client, through: holders[0])
       trial.setAllLinks(LinkProfile())
-      try clients.raiseTheFallen()
+      try clients.restartCrashedMembers()
       if round >= 6 {
         // All fall at once: only their disks know of the write.
         for node in holders { trial.crash(node) }
@@ -153,7 +148,7 @@ extension Stage {
       }
       // Whoever took the write in is out of reach: the others must know of it, if they said so.
       if key == 0 { trial.isolate([holders[0]]) }
-      try clients.demandRead(key, by: (client + 2) % 4, through: holders[1], nodes: key == 0 ? 2 : 3)
+      try clients.requireRead(key, by: (client + 2) % 4, through: holders[1], nodes: key == 0 ? 2 : 3)
       trial.heal()
     }
     try clients.writeBeforeLateAnswers()
@@ -166,10 +161,9 @@ extension Stage {
   private static let lost = Scenario(
     "2C.lost", "acknowledged writes survive permanent loss of W - 1 replicas", points: 3,
     bound: "each read succeeds within \(StoreBounds.successMilliseconds) ms", seeds: 48, program: "store",
-    clusterSizes: [3, 5]
-  ) { trial in
-    let clients = StoreClients(trial, StoreBehaviour(keys: 2, quorums: [(2, 2), (3, 1)]))
-    try clients.start()
+    clusterSizes: [3, 5], recovers: false,
+    workload: { StoreClients($0, StoreBehaviour(keys: 2, quorums: [(2, 2), (3, 1)])) }
+  ) { trial, clients in
     trial.setAllLinks(.lossy)
     try clients.work(milliseconds: 1_500)
     // It falls just when it has given an answer.
@@ -193,13 +187,13 @@ extension Stage {
     clients.behaviour.restMilliseconds = 0...800
     try clients.work(milliseconds: 13_000)
     try clients.settle()
-    try clients.demandRead(0, by: 0, through: clients.reachable[0], nodes: 2)
+    try clients.requireRead(0, by: 0, through: clients.reachable[0], nodes: 2)
     let second = trial.choices.element(of: clients.reachable)
     trial.crash(second)
     clients.reachable.removeAll { $0 == second }
-    for node in clients.reachable { try clients.demandRead(1, by: 1, through: node, nodes: 1) }
-    if trial.isComposed { try clients.demandWrite(1, by: 1, quorum: 1, nodes: 1) }
-    try clients.judge()
+    for node in clients.reachable { try clients.requireRead(1, by: 1, through: node, nodes: 1) }
+    if trial.isComposed { try clients.requireWrite(1, by: 1, quorum: 1, nodes: 1) }
+    try clients.checker.checkHistories()
   }
   .reaching("a node stops permanently right after it replies to a client")
   .composed()
@@ -207,10 +201,9 @@ extension Stage {
   private static let partition = Scenario(
     "2C.partition", "in a partition, only the side with a quorum serves requests", points: 3,
     bound: "each request succeeds within \(StoreBounds.successMilliseconds) ms", seeds: 40, program: "store",
-    clusterSizes: [3, 5]
-  ) { trial in
-    let clients = StoreClients(trial, StoreBehaviour(keys: 2))
-    try clients.start()
+    clusterSizes: [3, 5], recovers: false,
+    workload: { StoreClients($0, StoreBehaviour(keys: 2)) }
+  ) { trial, clients in
     for _ in 0..<3 {
       try clients.work(milliseconds: 300)
       try clients.settle()
@@ -225,8 +218,8 @@ extension Stage {
           let node = side[trial.choices.next(in: 0...(side.count - 1))]
           let client = trial.choices.next(in: 0...3)
           if reached >= 2 {
-            try clients.demandRead(key, by: client, through: node, nodes: reached)
-            try clients.demandWrite(key, by: client, through: node, nodes: reached)
+            try clients.requireRead(key, by: client, through: node, nodes: reached)
+            try clients.requireWrite(key, by: client, through: node, nodes: reached)
           } else {
             try clients.forbidWrite(key, by: client, through: node, quorum: 2, nodes: reached)
           }
@@ -239,12 +232,13 @@ extension Stage {
   .composed()
 
   private static let chaos = Scenario(
-    "2C.chaos", "all faults combined", points: 3, seeds: 84, program: "store", clusterSizes: [3, 5]
+    "2C.chaos", "all faults combined", points: 3, seeds: 84, program: "store", clusterSizes: [3, 5], recovers: false
   ) { trial in
     let swarm = Swarm(trial)
     let clients = StoreClients(
       trial, StoreBehaviour(swarm, concurrency: .lastWriterWins).toleratingLostNode(in: swarm))
-    try clients.start()
+    return clients
+  } script: { trial, clients in
     try clients.endureFaults(rounds: 11, expendable: Array(trial.nodes))
   }
   .extended(oneIn: 7, clusterSizes: [3, 4, 6])
@@ -287,14 +281,14 @@ extension StoreClients {
       trial.command(
         .setLink(from: other, to: node, LinkProfile(delayMicroseconds: 200_000...400_000)))
     }
-    strike(node, occurrence: 1) { hit, _ in hit.effects.count...hit.effects.count }
+    trial.planCrash(of: node) { hit, _ in hit.effects.count...hit.effects.count }
     let isInterrupted = try write(1, by: 1, through: node, quorum: 2) == .none
-    try raiseTheFallen()
+    try restartCrashedMembers()
     for other in others { trial.command(.cut(from: node, to: other, true)) }
     let isReached = try trial.deliversMessage(to: node) { try write(0, by: 0, through: node) }
     if isInterrupted, isReached { trial.reachSituation() }
     trial.isolate([node])
-    try demandRead(0, by: 2, through: holders[0].first { $0 != node }, nodes: 2)
+    try requireRead(0, by: 2, through: holders[0].first { $0 != node }, nodes: 2)
   }
 
   /// Every node says the same of where keys lie.
@@ -303,16 +297,7 @@ extension StoreClients {
       let first = try locate(name(of: key), askingNode: 1)
       for node in trial.nodes.dropFirst() {
         let other = try locate(name(of: key), askingNode: node)
-        guard Set(other) == Set(first) else {
-          throw Violation(
-            .deterministicPlacement,
-            seen:
-              """
-              All nodes must report the same replicas for \(name(of: key)), but n1 reports \
-              \(first.map { "n\($0)" }) and n\(node) reports \(other.map { "n\($0)" }).
-              """,
-            subjects: [Subject(.key, name(of: key))], nodes: [NodeID(node), NodeID(1)])
-        }
+try checker.requireSameReplicas(of: key, other, at: node, as: first)
       }
     }
   }

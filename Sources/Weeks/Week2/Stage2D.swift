@@ -12,20 +12,22 @@ extension Stage {
 
   private static let siblings = Scenario(
     "2D.siblings", "concurrent writes stay siblings until a write merges them", points: 3,
-    bound: "a read returns all siblings and nothing else", seeds: 40, program: "store", clusterSizes: [3, 5]
+    bound: "a read returns all siblings and nothing else", seeds: 40, program: "store", clusterSizes: [3, 5], recovers: false
   ) { trial in
     let count = trial.isExtended ? 24 : 4
     let clients = StoreClients(trial, StoreBehaviour(clients: count, keys: 1, concurrency: .siblings))
-    try clients.start()
+    return clients
+  } script: { trial, clients in
+    let count = clients.behaviour.clients
     for _ in 0..<4 {
       let writers = trial.choices.shuffled(Array(0..<count)).prefix(trial.choices.next(in: 2...count))
-      for writer in writers { try clients.demandRead(0, by: writer) }
-      for writer in trial.choices.shuffled(Array(writers)) { try clients.demandWrite(0, by: writer) }
+      for writer in writers { try clients.requireRead(0, by: writer) }
+      for writer in trial.choices.shuffled(Array(writers)) { try clients.requireWrite(0, by: writer) }
       let resolver = trial.choices.next(in: 0...3)
-      try clients.demandRead(0, by: resolver)
+      try clients.requireRead(0, by: resolver)
       if trial.choices.chance(partsPerMillion: 600_000) {
-        try clients.demandWrite(0, by: resolver)
-        try clients.demandRead(0, by: trial.choices.next(in: 0...3))
+        try clients.requireWrite(0, by: resolver)
+        try clients.requireRead(0, by: trial.choices.next(in: 0...3))
       }
     }
     try clients.close()
@@ -36,17 +38,16 @@ extension Stage {
   private static let coordinator = Scenario(
     "2D.coordinator", "concurrent writes through the same coordinator", points: 2,
     bound: "a read returns all siblings and nothing else",
-    seeds: 40, program: "store", clusterSizes: [3]
-  ) { trial in
-    let clients = StoreClients(trial, StoreBehaviour(keys: 1, concurrency: .siblings))
-    try clients.start()
+    seeds: 40, program: "store", clusterSizes: [3], recovers: false,
+    workload: { StoreClients($0, StoreBehaviour(keys: 1, concurrency: .siblings)) }
+  ) { trial, clients in
     let node = trial.choices.element(of: Array(trial.nodes))
     for _ in 0..<24 {
       let client = trial.choices.next(in: 0...3)
       if trial.choices.chance(partsPerMillion: 450_000) {
-        try clients.demandWrite(0, by: client, through: node)
+        try clients.requireWrite(0, by: client, through: node)
       } else {
-        try clients.demandRead(0, by: client, through: node)
+        try clients.requireRead(0, by: client, through: node)
       }
     }
     try clients.close()
@@ -55,7 +56,7 @@ extension Stage {
 
   private static let merge = Scenario(
     "2D.merge", "siblings with crashes and message loss", points: 4, seeds: 64, program: "store",
-    clusterSizes: [3, 5]
+    clusterSizes: [3, 5], recovers: false
   ) { trial in
     let clients = StoreClients(
       trial,
@@ -63,9 +64,10 @@ extension Stage {
         clients: 5, keys: 2, quorums: [(2, 2), (1, 3)], concurrency: .siblings, blindPartsPerMillion: 50_000,
         repeatsPartsPerMillion: 300_000, restMilliseconds: 0...30))
     trial.setAllLinks(.harsh)
-    try clients.start()
+    return clients
+  } script: { trial, clients in
     for _ in 0..<6 {
-      clients.strike(trial.choices.element(of: Array(trial.nodes)), occurrence: trial.choices.next(in: 1...4))
+      trial.planCrash(of: trial.choices.element(of: Array(trial.nodes)), occurrence: trial.choices.next(in: 1...4))
       try clients.work(milliseconds: trial.choices.next(in: 200...700))
       trial.boot(trial.nodes.filter { !trial.isUp[$0] })
     }
@@ -76,14 +78,15 @@ extension Stage {
   private static let repair = Scenario(
     "2D.repair", "a read repairs a stale replica", points: 5,
     bound: "repaired within \(StoreBounds.repairMilliseconds) ms of the read", seeds: 60, program: "store",
-    clusterSizes: [3, 5]
+    clusterSizes: [3, 5], recovers: false
   ) { trial in
     let clients = StoreClients(
       trial, StoreBehaviour(keys: trial.isExtended ? 4 : 1, concurrency: .siblings), level: .readRepair)
-    try clients.start()
+    return clients
+  } script: { trial, clients in
     if trial.isExtended { return try clients.requireRepairOfMissingKeys() }
-    try clients.demandRead(0, by: 0)
-    try clients.demandWrite(0, by: 0)
+    try clients.requireRead(0, by: 0)
+    try clients.requireWrite(0, by: 0)
     for round in 0..<3 {
       let holders = try clients.locate(clients.name(of: 0), askingNode: 1)
       let away = trial.choices.element(of: holders)
@@ -91,8 +94,8 @@ extension Stage {
       clients.reachable = trial.nodes.filter { $0 != away }
       for _ in 0...trial.choices.next(in: 0...2) {
         let client = trial.choices.next(in: 0...3)
-        try clients.demandRead(0, by: client, nodes: 2)
-        try clients.demandWrite(0, by: client, nodes: 2)
+        try clients.requireRead(0, by: client, nodes: 2)
+        try clients.requireWrite(0, by: client, nodes: 2)
       }
       // Long enough for whoever tried to reach it to have given up.
       try trial.advance(milliseconds: trial.choices.next(in: 4_000...8_000))
@@ -102,7 +105,7 @@ extension Stage {
       if let silent { trial.isolate([silent]) }
       clients.reachable = trial.nodes.filter { $0 != silent }
       let asked = holders.filter { $0 != silent }
-      try clients.demandRead(0, by: trial.choices.next(in: 0...3), nodes: asked.count)
+      try clients.requireRead(0, by: trial.choices.next(in: 0...3), nodes: asked.count)
       try clients.awaitRepair()
       try clients.requireKnowing(0, asked)
     }
@@ -114,31 +117,32 @@ extension Stage {
   private static let delete = Scenario(
     "2D.delete", "deleted values stay deleted after a long replica outage", points: 4,
     bound: "repaired within \(StoreBounds.repairMilliseconds) ms of the read", seeds: 48, program: "store",
-    clusterSizes: [3, 5]
+    clusterSizes: [3, 5], recovers: false
   ) { trial in
     let clients = StoreClients(trial, StoreBehaviour(keys: 1, concurrency: .siblings), level: .readRepair)
-    try clients.start()
+    return clients
+  } script: { trial, clients in
     for _ in 0..<2 {
-      try clients.demandRead(0, by: 0)
-      try clients.demandWrite(0, by: 0, quorum: clients.replicas)
+      try clients.requireRead(0, by: 0)
+      try clients.requireWrite(0, by: 0, quorum: clients.replicas)
       let holders = try clients.locate(clients.name(of: 0), askingNode: 1)
       let away = trial.choices.element(of: holders)
       let falls = trial.choices.chance(partsPerMillion: 500_000)
       if falls { trial.crash(away) } else { trial.isolate([away]) }
       clients.reachable = trial.nodes.filter { $0 != away }
-      try clients.demandRead(0, by: 1, nodes: 2)
-      try clients.demandWrite(0, by: 1, deletes: true, nodes: 2)
-      if trial.choices.chance(partsPerMillion: 300_000) { try clients.demandRead(0, by: 2, nodes: 2) }
+      try clients.requireRead(0, by: 1, nodes: 2)
+      try clients.requireWrite(0, by: 1, deletes: true, nodes: 2)
+      if trial.choices.chance(partsPerMillion: 300_000) { try clients.requireRead(0, by: 2, nodes: 2) }
       try clients.waitDuringOutage(milliseconds: trial.choices.next(in: 5_000...120_000))
       if falls { trial.boot(away) } else { trial.heal() }
       try trial.advance(milliseconds: 1)
       clients.reachable = Array(trial.nodes)
-      try clients.demandRead(0, by: 2, quorum: trial.choices.next(in: 2...3))
+      try clients.requireRead(0, by: 2, quorum: trial.choices.next(in: 2...3))
       try clients.awaitRepair()
       try clients.requireKnowing(0, holders)
       if trial.choices.chance(partsPerMillion: 500_000) {
-        try clients.demandRead(0, by: 3)
-        try clients.demandWrite(0, by: 3)
+        try clients.requireRead(0, by: 3)
+        try clients.requireWrite(0, by: 3)
       }
     }
     try clients.close()
@@ -164,12 +168,13 @@ extension Stage {
 
   private static let chaos = Scenario(
     "2D.chaos", "all faults combined, with deletions", points: 4, seeds: 84, program: "store",
-    clusterSizes: [3, 5]
+    clusterSizes: [3, 5], recovers: false
   ) { trial in
     let swarm = Swarm(trial)
     let clients = StoreClients(
       trial, StoreBehaviour(swarm, concurrency: .siblings).toleratingLostNode(in: swarm), level: .readRepair)
-    try clients.start()
+    return clients
+  } script: { trial, clients in
     try clients.endureFaults(rounds: 11, expendable: Array(trial.nodes))
   }
   .extended(oneIn: 7, clusterSizes: [3, 4, 6])
@@ -182,7 +187,7 @@ extension StoreClients {
     for key in 0..<behaviour.keys {
       let holders = trial.choices.shuffled(try locate(name(of: key), askingNode: 1))
       trial.isolate([holders[0]])
-      try demandWrite(key, by: 0, through: holders[1], nodes: 2)
+      try requireWrite(key, by: 0, through: holders[1], nodes: 2)
       try trial.advance(milliseconds: trial.choices.next(in: 4_000...6_000))
       trial.heal()
       // With one replica isolated, anti-entropy is less likely to hide a missing repair.
@@ -190,7 +195,7 @@ extension StoreClients {
       reachable = trial.nodes.filter { $0 != holders[2] }
       // With R = 1 through the stale replica, the newer record arrives after the reply to the client.
       let isLocal = key.isMultiple(of: 2)
-      try demandRead(key, by: 1, through: isLocal ? holders[0] : nil, quorum: isLocal ? 1 : nil, nodes: 2)
+      try requireRead(key, by: 1, through: isLocal ? holders[0] : nil, quorum: isLocal ? 1 : nil, nodes: 2)
       try awaitRepair()
       try requireKnowing(key, [holders[0]])
     }

@@ -13,11 +13,12 @@ extension Stage {
   private static let available = Scenario(
     "2E.available", "a sloppy quorum counts each reachable node once", points: 4,
     bound: "each request succeeds within \(StoreBounds.successMilliseconds) ms if enough nodes are reachable",
-    seeds: 72, program: "store", clusterSizes: [3, 4, 5, 6]
+    seeds: 72, program: "store", clusterSizes: [3, 4, 5, 6], recovers: false
   ) { trial in
     let clients = StoreClients(
       trial, StoreBehaviour(keys: 2, isSloppy: true, concurrency: .siblings), level: .hintedHandoff)
-    try clients.start()
+    return clients
+  } script: { trial, clients in
     if trial.isExtended {
       return try trial.nodeCount > 6
         ? clients.requireWritesOnIsolatedNodes() : clients.requireLoneHintsToSurvive()
@@ -30,8 +31,8 @@ extension Stage {
         let node = trial.choices.element(of: side)
         let client = trial.choices.next(in: 0...3)
         if count <= side.count {
-          try clients.demandWrite(key, by: client, through: node, quorum: count, nodes: side.count)
-          try clients.demandRead(key, by: client, through: node, quorum: count, nodes: side.count)
+          try clients.requireWrite(key, by: client, through: node, quorum: count, nodes: side.count)
+          try clients.requireRead(key, by: client, through: node, quorum: count, nodes: side.count)
         } else {
           try clients.forbidWrite(key, by: client, through: node, quorum: count, nodes: side.count)
           if trial.isComposed {
@@ -49,10 +50,11 @@ extension Stage {
 
   private static let strict = Scenario(
     "2E.strict", "a strict quorum counts only replicas, not other nodes", points: 2,
-    bound: "no request succeeds with too few replicas", seeds: 24, program: "store", clusterSizes: [5, 6]
+    bound: "no request succeeds with too few replicas", seeds: 24, program: "store", clusterSizes: [5, 6], recovers: false
   ) { trial in
     let clients = StoreClients(trial, StoreBehaviour(keys: 2, concurrency: .siblings), level: .readRepair)
-    try clients.start()
+    return clients
+  } script: { trial, clients in
     for key in 0...1 {
       let holders = try clients.locate(clients.name(of: key), askingNode: 1)
       let away = trial.choices.shuffled(holders).prefix(2)
@@ -69,11 +71,12 @@ extension Stage {
     "2E.handoff", "hints reach their replica even if fallback replicas crash", points: 5,
     bound: "replicas converge within \(StoreBounds.agreementMilliseconds / 1_000) s of the last fault",
     seeds: 64, program: "store",
-    clusterSizes: [5, 6, 7]
+    clusterSizes: [5, 6, 7], recovers: false
   ) { trial in
     let clients = StoreClients(
       trial, StoreBehaviour(keys: 2, isSloppy: true, concurrency: .siblings), level: .hintedHandoff)
-    try clients.start()
+    return clients
+  } script: { trial, clients in
     if trial.isExtended { return try clients.requireBacklogHandoff() }
     for key in 0...1 {
       let holders = try clients.locate(clients.name(of: key), askingNode: 1)
@@ -84,13 +87,13 @@ extension Stage {
       if key == 0, !trial.isComposed {
         // The empty text is a key as well: whoever keeps something of it for others finds that again when it starts.
         let version = StoreVersion(WriteID(client: 9, number: 1), "v")
-        _ = trial.request(StoreRequest.put("", version, .none, .sloppy(1)), to: inside[0], client: 9)
+        trial.send(StoreRequest.put("", version, .none, .sloppy(1)), to: inside[0], client: 9, isStep: true)
       }
       for _ in 0...trial.choices.next(in: 1...3) {
         let client = trial.choices.next(in: 0...3)
         let writer = trial.choices.element(of: inside)
         try clients.read(key, by: client, through: writer)
-        try clients.demandWrite(key, by: client, through: writer, nodes: inside.count)
+        try clients.requireWrite(key, by: client, through: writer, nodes: inside.count)
       }
       // They fall, and what they had not put on disk is gone.
       for node in inside where trial.choices.chance(partsPerMillion: 600_000) {
@@ -101,15 +104,15 @@ extension Stage {
       let strangers = trial.choices.shuffled(inside.filter { !holders.contains($0) })
       if key == 1 {
         // Who takes this write in falls for good when it has answered; who keeps it as well falls in the midst of that.
-        clients.strikeAfterReplying(strangers[0])
+        clients.planCrashAfterReply(strangers[0])
         if trial.choices.chance(partsPerMillion: 700_000) {
-          clients.strikeHalfway(strangers.dropFirst())
+          for node in strangers.dropFirst() { trial.planCrashBeforeLastWrite(of: node) }
         } else {
-          clients.strike(strangers[1], occurrence: 1)
+          trial.planCrash(of: strangers[1])
         }
         try clients.write(key, by: 0, through: strangers[0])
         if !trial.isUp[strangers[0]] { clients.reachable.removeAll { $0 == strangers[0] } }
-        try clients.raiseTheFallen()
+        try clients.restartCrashedMembers()
       }
       try trial.advance(milliseconds: trial.choices.next(in: 1...4_000))
       trial.heal()
@@ -128,23 +131,24 @@ extension Stage {
     "2E.entropy", "replicas converge without client reads or writes", points: 4,
     bound: "replicas converge within \(StoreBounds.agreementMilliseconds / 1_000) s of the last fault",
     seeds: 64, program: "store",
-    clusterSizes: [3, 5]
+    clusterSizes: [3, 5], recovers: false
   ) { trial in
     let clients = StoreClients(
       trial, StoreBehaviour(keys: 3, quorums: [(2, 2), (1, 2)], concurrency: .siblings), level: .antiEntropy)
-    try clients.start()
+    return clients
+  } script: { trial, clients in
     if Swarm(trial).setting("empty-replica", false, or: true) {
       return try clients.requireEmptyReplicaToCatchUp()
     }
     for _ in 0..<3 {
       for key in 0..<3 {
-        try clients.demandRead(key, by: key)
+        try clients.requireRead(key, by: key)
         // Whoever takes the write in falls at some moment after it is on disk there.
         let holder = trial.choices.element(of: try clients.locate(clients.name(of: key), askingNode: 1))
         let isStruck = trial.choices.chance(partsPerMillion: 600_000)
-        if isStruck { clients.strikeAfterPersisting(holder) }
+        if isStruck { clients.planCrashAfterWrite(holder) }
         if try clients.write(key, by: key, through: holder) == .none { trial.reachSituation() }
-        try clients.raiseTheFallen()
+        try clients.restartCrashedMembers()
       }
       let away = trial.choices.element(of: Array(trial.nodes))
       trial.isolate([away])
@@ -156,7 +160,7 @@ extension Stage {
         trial.crash(node)
         trial.boot(node)
       }
-      try clients.endFaults()
+      try clients.repairCluster()
       clients.reachable = Array(trial.nodes)
     }
     try clients.requireAgreement()
@@ -168,21 +172,22 @@ extension Stage {
     "2E.delete", "deleted values stay deleted after a long partition", points: 3,
     bound: "replicas converge within \(StoreBounds.agreementMilliseconds / 1_000) s of the last fault",
     seeds: 40, program: "store",
-    clusterSizes: [3, 5]
+    clusterSizes: [3, 5], recovers: false
   ) { trial in
     let clients = StoreClients(
       trial, StoreBehaviour(keys: 1, isSloppy: trial.nodeCount > 3, concurrency: .siblings),
       level: .antiEntropy)
-    try clients.start()
+    return clients
+  } script: { trial, clients in
     for _ in 0..<2 {
-      try clients.demandRead(0, by: 0)
-      try clients.demandWrite(0, by: 0, quorum: clients.replicas)
+      try clients.requireRead(0, by: 0)
+      try clients.requireWrite(0, by: 0, quorum: clients.replicas)
       let holders = try clients.locate(clients.name(of: 0), askingNode: 1)
       let away = trial.choices.element(of: holders)
       trial.isolate([away])
       clients.reachable = trial.nodes.filter { $0 != away }
-      try clients.demandRead(0, by: 1, nodes: 2)
-      try clients.demandWrite(0, by: 1, deletes: true, nodes: 2)
+      try clients.requireRead(0, by: 1, nodes: 2)
+      try clients.requireWrite(0, by: 1, deletes: true, nodes: 2)
       try clients.waitDuringOutage(milliseconds: trial.choices.next(in: 5_000...120_000))
       trial.heal()
       clients.reachable = Array(trial.nodes)
@@ -200,11 +205,12 @@ extension Stage {
       \(StoreBounds.agreementMilliseconds / 1_000) s
       """,
     seeds: 1, program: "store",
-    clusterSizes: [3], isShrunk: false
+    clusterSizes: [3], isShrunk: false, recovers: false
   ) { trial in
     let clients = StoreClients(
       trial, StoreBehaviour(clients: 1, keys: 1, concurrency: .siblings), level: .antiEntropy)
-    try clients.start()
+    return clients
+  } script: { trial, clients in
     let store = ManyKeys(trial)
     clients.manyKeys = store
     // The keys that differ all have the same history: digests that leave out the key cancel each other out.
@@ -248,16 +254,17 @@ extension Stage {
     "2E.chaos", "all faults combined, with sloppy quorums", points: 4,
     bound: "replicas converge within \(StoreBounds.agreementMilliseconds / 1_000) s of the last fault",
     seeds: 84, program: "store",
-    clusterSizes: [3, 5, 6]
+    clusterSizes: [3, 5, 6], recovers: false
   ) { trial in
     let swarm = Swarm(trial)
     let clients = StoreClients(
       trial, StoreBehaviour(swarm, concurrency: .siblings).toleratingLostNode(in: swarm),
       level: .hintedHandoff)
     clients.behaviour.isSloppy = swarm.enables("sloppy")
-    try clients.start()
+    return clients
+  } script: { trial, clients in
     // A hint for a lost replica need not reach the other replicas, so only a fallback replica may be lost.
-    let holders = swarm.losesNode ? try clients.locate(clients.name(of: 0), askingNode: 1) : []
+    let holders = Swarm(trial).losesNode ? try clients.locate(clients.name(of: 0), askingNode: 1) : []
     try clients.endureFaults(rounds: 11, expendable: trial.nodes.filter { !holders.contains($0) })
   }
   .extended(oneIn: 7, clusterSizes: [4, 6])
@@ -270,7 +277,7 @@ extension StoreClients {
     let away = trial.choices.element(of: try locate(name(of: 0), askingNode: 1))
     trial.isolate([away])
     reachable = trial.nodes.filter { $0 != away }
-    try demandWrite(0, by: 0, nodes: 2)
+    try requireWrite(0, by: 0, nodes: 2)
     try work(milliseconds: 300)
     try settle()
     for node in trial.nodes {
@@ -278,7 +285,7 @@ extension StoreClients {
       trial.boot(node)
     }
     reachable = Array(trial.nodes)
-    try endFaults()
+    try repairCluster()
     try requireAgreement()
   }
 
@@ -313,14 +320,14 @@ extension StoreClients {
     if isStored, isReached { trial.reachSituation() }
     trial.heal()
     // Only the hints hold that write, so it is lost if the replicas confirm it before they persist it.
-    let strikes = holders.map { trial.strikeHalfway($0, restarts: true) }
+    let strikes = holders.map { trial.planCrashBeforeLastWrite(of: $0, restarts: true) }
     try trial.advance(milliseconds: 2_100)
     for strike in strikes { trial.unwatch(strike) }
-    try raiseTheFallen()
+    try restartCrashedMembers()
   }
 
   /// Lets a node fall in its next handler that persists something, with that on disk, before or after some of the rest.
-  fileprivate func strikeAfterPersisting(_ node: Int) {
-    strike(node, at: .persisted, occurrence: 1) { hit, effect in (effect ?? 0) + 1...hit.effects.count }
+  fileprivate func planCrashAfterWrite(_ node: Int) {
+    trial.planCrash(of: node, at: .persisted) { hit, effect in (effect ?? 0) + 1...hit.effects.count }
   }
 }

@@ -16,18 +16,20 @@ extension Stage {
   private static let join = Scenario(
     "2F.join", "a node joins and serves the keys handed off to it", points: 4, bound: settling,
     seeds: 64, program: "store",
-    clusterSizes: [3, 4, 5], spareNodes: 2
+    clusterSizes: [3, 4, 5], spareNodes: 2, recovers: false
   ) { trial in
     let clients = StoreClients(
       trial, StoreBehaviour(keys: 8, busyKeys: 4, quorums: [(2, 2), (3, 1)], restMilliseconds: 0...150),
       level: .membership)
+    return clients
+  } script: { trial, clients in
     try clients.begin()
     let service = clients.viewService
     for node in [trial.nodeCount - 1, trial.nodeCount] {
       try clients.work(milliseconds: 300)
       let members = trial.choices.shuffled(service.members)
       service.first = members[0]
-      var staleReads: [Int] = []
+      var staleReads: [SentRequest] = []
       switch trial.choices.next(in: 0...2) {
       case 0:
         // Some of those who hold keys cannot reach the new node for a time; the others can.
@@ -46,7 +48,7 @@ extension Stage {
       }
       let end = trial.choices.next(in: 500...3_000)
       try clients.change(service, to: service.members + [node]) { milliseconds in
-        if service.next == nil, staleReads.contains(where: { trial.replies[$0] == nil }) {
+        if service.next == nil, staleReads.contains(where: { !$0.isAnswered }) {
           trial.reachSituation()
         }
         if milliseconds >= end { trial.heal() }
@@ -63,16 +65,17 @@ extension Stage {
   private static let leave = Scenario(
     "2F.leave", "a node leaves without losing data", points: 3, bound: settling, seeds: 30,
     program: "store",
-    clusterSizes: [5, 6]
+    clusterSizes: [5, 6], recovers: false
   ) { trial in
-    if trial.isExtended {
-      return try StoreClients.moveOneKey(trial, writeQuorum: 2) { try $0.removeWithRepeatedView($1) }
-    }
+    if trial.isExtended { return StoreClients.movingOneKey(trial, writeQuorum: 2) }
     let clients = StoreClients(
       trial, StoreBehaviour(keys: 8, busyKeys: 4, quorums: [(1, 3), (2, 2)], restMilliseconds: 0...150),
       level: .membership)
+    return clients
+  } script: { trial, clients in
     try clients.begin()
     let service = clients.viewService
+    if trial.isExtended { return try clients.removeWithRepeatedView(service) }
     let leavers = trial.choices.shuffled(service.members).prefix(2)
     for node in leavers {
       try clients.work(milliseconds: 200)
@@ -95,7 +98,7 @@ extension Stage {
       try clients.takeBack(leavers[1], service)
       try clients.requireKnowledge(service)
     }
-    try clients.requireSiblings()
+    try clients.checker.requireSiblings()
     try clients.close()
     guard try clients.trySloppyQuorums() else { return }
     if service.members.count < 5, trial.choices.chance(partsPerMillion: 400_000) {
@@ -104,7 +107,7 @@ extension Stage {
       try clients.removeWithWritesAfterTransfer(service)
     }
     try clients.requireAgreement()
-    try clients.requireSiblings()
+    try clients.checker.requireSiblings()
   }
   .extended(oneIn: 6, clusterSizes: [4, 6])
   .reaching("a sloppy write is stored after the leaving node has transferred its records")
@@ -112,11 +115,13 @@ extension Stage {
 
   private static let lost = Scenario(
     "2F.lost", "a node is lost permanently, and its keys are re-replicated", points: 3, bound: settling,
-    seeds: 28, program: "store", clusterSizes: [5, 6], spareNodes: 1
+    seeds: 28, program: "store", clusterSizes: [5, 6], spareNodes: 1, recovers: false
   ) { trial in
     let clients = StoreClients(
       trial, StoreBehaviour(keys: 8, busyKeys: 4, quorums: [(2, 2), (3, 1)], restMilliseconds: 0...150),
       level: .membership)
+    return clients
+  } script: { trial, clients in
     try clients.begin()
     let service = clients.viewService
     if Swarm(trial).shapeHas("lost-joining-node") { try clients.loseJoiningNode(trial.nodeCount, service) }
@@ -145,10 +150,17 @@ extension Stage {
   private static let stale = Scenario(
     "2F.stale", "requests continue while views reach nodes seconds apart", points: 4,
     bound: "each request succeeds within \(StoreBounds.successMilliseconds) ms", seeds: 20, program: "store",
-    clusterSizes: [4, 5], spareNodes: 1
+    clusterSizes: [4, 5], spareNodes: 1, recovers: false
   ) { trial in
+    if trial.isExtended { return StoreClients.movingOneKey(trial, writeQuorum: 3) }
+    let clients = StoreClients(
+      trial, StoreBehaviour(keys: 8, busyKeys: 4, quorums: [(2, 2)], restMilliseconds: 0...250),
+      level: .membership)
+    return clients
+  } script: { trial, clients in
+    try clients.begin()
+    let service = clients.viewService
     if trial.isExtended {
-      return try StoreClients.moveOneKey(trial, writeQuorum: 3) { clients, service in
         if trial.firstMembers > 4 { try clients.changeWithDelayedReply(service) }
         clients.behaviour.quorums = [(2, 2)]
         try clients.changeWithSplitViews(service)
@@ -157,13 +169,8 @@ extension Stage {
         try clients.requireKnowledge(service)
         try clients.changeWithWriteFromOldView(service, restoring: holders)
         try clients.requireKnowledge(service)
-      }
+      return
     }
-    let clients = StoreClients(
-      trial, StoreBehaviour(keys: 8, busyKeys: 4, quorums: [(2, 2)], restMilliseconds: 0...250),
-      level: .membership)
-    try clients.begin()
-    let service = clients.viewService
     service.delayMilliseconds = 0...4_000
     service.repeatsOldViews = Swarm(trial).enables("old-views")
     for members in service.joinThenLeave() {
@@ -174,7 +181,7 @@ extension Stage {
         asked = milliseconds / 700
         // Few messages arrive for a while, or all do again, and then requests are answered whoever knows the view.
         trial.setAllLinks(asked % 2 == 1 ? .lossy : LinkProfile())
-        if asked % 2 == 0 { try clients.demandRequests() }
+        if asked % 2 == 0 { try clients.requireRequests() }
         return asked % 2 == 1 && milliseconds < 6_000
       }
       trial.setAllLinks(LinkProfile())
@@ -195,21 +202,22 @@ extension Stage {
 
   private static let crash = Scenario(
     "2F.crash", "nodes crash during handoff and restart", points: 2, bound: settling,
-    seeds: 24, program: "store", clusterSizes: [4, 5], spareNodes: 1
+    seeds: 24, program: "store", clusterSizes: [4, 5], spareNodes: 1, recovers: false
   ) { trial in
-    if trial.isExtended {
-      return try StoreClients.moveOneKey(trial, writeQuorum: trial.choices.next(in: 1...2)) {
-        clients, service in
-        try clients.changeWithBlockedTransfer(service)
-        try clients.requireKnowledge(service)
-      }
-    }
+    if trial.isExtended { return StoreClients.movingOneKey(trial, writeQuorum: trial.choices.next(in: 1...2)) }
     let clients = StoreClients(
       trial, StoreBehaviour(keys: 8, busyKeys: 4, quorums: [(2, 2), (3, 1)], restMilliseconds: 0...150),
       level: .membership)
-    clients.recordDiskKeys()
+    clients.recordsDiskKeys = true
+    return clients
+  } script: { trial, clients in
     try clients.begin()
     let service = clients.viewService
+    if trial.isExtended {
+        try clients.changeWithBlockedTransfer(service)
+        try clients.requireKnowledge(service)
+      return
+    }
     for members in service.joinThenLeave() {
       try clients.work(milliseconds: 200)
       var fallen = 0
@@ -219,7 +227,7 @@ extension Stage {
       try clients.change(service, to: members) { milliseconds in
         guard milliseconds < 3_000 else {
           trial.heal()
-          try clients.liftTheFallen()
+          trial.restartCrashedNodes()
           return false
         }
         guard milliseconds / 400 > fallen else { return true }
@@ -232,13 +240,12 @@ extension Stage {
           trial.heal()
         }
         fallen = milliseconds / 400
-        try clients.liftTheFallen()
-        clients.strike(
-          trial.choices.element(of: service.concerned),
+        trial.restartCrashedNodes()
+        trial.planCrash(of: trial.choices.element(of: service.concerned),
           at: trial.choices.element(of: [.persisted, .replied]), occurrence: trial.choices.next(in: 1...3))
         return true
       }
-      try clients.raiseTheFallen()
+      try clients.restartCrashedMembers()
       try clients.requireKnowledge(service)
     }
     let outside = trial.nodes.filter { !service.members.contains($0) }
@@ -274,10 +281,12 @@ extension Stage {
       of its fair share
       """,
     seeds: 1, program: "store",
-    clusterSizes: [StoreBounds.manyNodes], spareNodes: 1, isShrunk: false
+    clusterSizes: [StoreBounds.manyNodes], spareNodes: 1, isShrunk: false, recovers: false
   ) { trial in
     let clients = StoreClients(
       trial, StoreBehaviour(clients: 1, keys: 1, restMilliseconds: 20...40), level: .membership)
+    return clients
+  } script: { trial, clients in
     try clients.begin()
     if trial.isExtended { return try clients.requireExactTransfer(to: trial.nodeCount) }
     let store = ManyKeys(trial)
@@ -292,11 +301,11 @@ extension Stage {
       whenClosing: {
         try store.write(early..<StoreBounds.manyKeys, quorum: 3, through: writers)
       })
-    try clients.requireBalance(among: service.members)
+    try clients.checker.requireBalance(among: service.members)
     try clients.change(service, to: service.members.filter { $0 != leaver })
     // Who leaves may let go of what it has a little at a time.
     try trial.advance(milliseconds: 3_000)
-    try clients.requireBalance(among: service.members)
+    try clients.checker.requireBalance(among: service.members)
     try clients.settle()
     trial.crash(leaver)
     let some = trial.choices.next(in: 0...(StoreBounds.manyKeys - 100))
@@ -304,13 +313,13 @@ extension Stage {
       try store.requireNewest(some..<(some + 100), through: node, quorum: 2, citing: .allKeysTransferred)
     }
     try traffic?.requireUnchanged()
-    try clients.judge()
+    try clients.checker.checkHistories()
   }
   .extended(oneIn: 2, clusterSizes: [3])
 
   private static let churn = Scenario(
     "2F.churn", "membership changes with all faults combined", points: 2, bound: settling,
-    seeds: 24, program: "store", clusterSizes: [4, 5], spareNodes: 2
+    seeds: 24, program: "store", clusterSizes: [4, 5], spareNodes: 2, recovers: false
   ) { trial in
     let swarm = Swarm(trial)
     var behaviour = StoreBehaviour(swarm, concurrency: .lastWriterWins)
@@ -318,30 +327,26 @@ extension Stage {
       behaviour.keys, behaviour.keys + 6, 0...150
     )
     let clients = StoreClients(trial, behaviour, level: .membership)
+    return clients
+  } script: { trial, clients in
     try clients.begin()
-    try clients.churn(changes: 2, endsWithSloppyChange: swarm.enables("sloppy"))
+    try clients.churn(changes: 2, endsWithSloppyChange: Swarm(trial).enables("sloppy"))
   }
   .extended(oneIn: 8, clusterSizes: [4, 6])
   .composed(oneIn: 2)
 }
 
 extension StoreClients {
-  /// Runs a script on one key, without view delays and without random requests, which would repair what it loses.
-  fileprivate static func moveOneKey(
-    _ trial: Trial, writeQuorum: Int, script: (StoreClients, ViewService) throws -> Void
-  ) throws {
+  /// Clients of one key, without view delays and without random requests, which would repair what a script loses.
+  fileprivate static func movingOneKey(_ trial: Trial, writeQuorum: Int) -> StoreClients {
     let quorums = (write: writeQuorum, read: StoreBounds.replicas + 1 - writeQuorum)
-    let clients = StoreClients(
-      trial, StoreBehaviour(keys: 1, busyKeys: 0, quorums: [quorums]), level: .membership)
-    try clients.begin()
-    let service = clients.viewService
-    service.delayMilliseconds = 0...0
-    try script(clients, service)
+    let clients = StoreClients(trial, StoreBehaviour(keys: 1, busyKeys: 0, quorums: [quorums]), level: .membership)
+    clients.viewService.delayMilliseconds = 0...0
+    return clients
   }
 
-  /// Boots all nodes, and writes the keys that clients leave alone from then on. The clients ask the members.
+  /// Writes the keys that clients leave alone from then on. The clients ask the members.
   fileprivate func begin() throws {
-    try start()
     reachable = Array(1...trial.firstMembers)
     try writeRestingKeys()
   }
@@ -349,8 +354,8 @@ extension StoreClients {
   /// Writes the keys that clients leave alone, in the place of what they hold.
   fileprivate func writeRestingKeys(through node: Int? = nil) throws {
     for key in restingKeys {
-      try demandRead(key, by: 0)
-      try demandWrite(key, by: 0, through: node)
+      try requireRead(key, by: 0)
+      try requireWrite(key, by: 0, through: node)
     }
   }
 
@@ -385,23 +390,11 @@ extension StoreClients {
     }
   }
 
-  /// Demands of a store that shows concurrent writes side by side that it loses none of them: what was done for 2D
-  /// stays. One that lets the last writer win may lose them.
-  func requireSiblings() throws {
-    guard histories.contains(where: { $0.reads.contains { $0.found.count > 1 } }) else { return }
-    for key in histories.indices {
-      guard case .violated(var violation) = checker(.siblings).check(histories[key]) else { continue }
-      // The history is valid if the last writer wins, so what is missing is a sibling.
-      (violation.requirement, violation.expected) = (.siblingsSurviveChanges, nil)
-      try trial.require(.violated(violation))
-    }
-  }
-
   /// Opens a change that adds a node, and leaves it open after a moment.
   fileprivate func beginJoin(of node: Int, _ service: ViewService) throws {
     service.open(service.members + [node])
     _ = try work(
-      until: {
+      polling: {
         try service.serve()
         return service.isSettled
       }, withinMilliseconds: trial.choices.next(in: 100...600))
@@ -417,19 +410,14 @@ extension StoreClients {
     try requireKnowledge(service)
   }
 
-  /// Demands that a key that all clients use is read and written in time, by a client that has nothing open.
-  fileprivate func demandRequests() throws {
+  /// Requires that a key that all clients use is read and written in time, by a client that has nothing open.
+  fileprivate func requireRequests() throws {
     try settle()
-    try demandRead(0, by: 0)
-    try demandWrite(0, by: 0)
+    try requireRead(0, by: 0)
+    try requireWrite(0, by: 0)
   }
 
-  /// Boots the nodes that have fallen, and goes on.
-  fileprivate func liftTheFallen() throws {
-    trial.boot(trial.nodes.filter { !trial.isUp[$0] })
-  }
-
-  /// Demands that keys lie on members, by the word of each, and that a quorum of their replicas knows what was acknowledged:
+  /// Requires that keys lie on members, by the word of each, and that a quorum of their replicas knows what was acknowledged:
   /// they are asked with everybody else out of reach.
   func requireKnowledge(_ service: ViewService) throws {
     try settle()
@@ -440,88 +428,19 @@ extension StoreClients {
       // Where one replica is enough, each is asked: an heir is among them.
       for inside in quorum == 1 ? holders.map({ [$0] }) : [Array(holders.prefix(quorum))] {
         trial.isolate(trial.nodes.filter { !inside.contains($0) })
-        try demandRead(key, by: 3, through: inside[0], nodes: quorum)
+        try requireRead(key, by: 3, through: inside[0], nodes: quorum)
       }
       trial.heal()
     }
-    try judge()
-  }
-
-  func requirePlacement(_ service: ViewService) throws {
-    let members = service.members
-    let keys = (0..<Self.placedKeys).map(name(of:))
-    let lists = try locate(keys, askingNodes: members)
-    let firsts = lists[members[0], default: []]
-    for node in members {
-      for (key, (first, list)) in zip(keys, zip(firsts, lists[node, default: []]))
-      where Set(list) != Set(first) || !list.allSatisfy(members.contains) {
-        let violation = Violation(
-          .keysOnMembers,
-          seen:
-            """
-            All members (\(Self.names(members))) must report the same replicas for \(key), and each replica \
-            must be a member. n\(members[0]) reports \(Self.names(first)), and n\(node) reports \
-            \(Self.names(list)).
-            """, subjects: [Subject(.key, key)])
-        let agreeing = lists.values.count { $0 == firsts }
-        throw placementViolation(
-          violation, by: 2 * agreeing < members.count ? [members[0], node] : [node, members[0]], service)
-      }
-    }
-    service.record(replicas: firsts, of: keys.prefix(behaviour.keys))
-    let holding = Set(firsts.joined())
-    guard let idle = members.first(where: { !holding.contains($0) }) else { return }
-    let violation = Violation(
-      .keysOnMembers.headed("Every member holds some keys"),
-      seen:
-        """
-        Every member must hold some keys, but n\(idle), one of \(members.count) members, is a replica for \
-        none of \(Self.placedKeys) keys.
-        """,
-      subjects: [Subject(.member, NodeID(idle))])
-    throw placementViolation(violation, by: [members[0], idle], service)
-  }
-
-  /// Adds the view that the nodes had to use, and which of them have restarted since they settled it.
-  private func placementViolation(_ violation: Violation, by nodes: [Int], _ service: ViewService)
-    -> Violation
-  {
-    var violation = violation
-    let restarted = Set(nodes.filter(service.hasRestarted)).sorted()
-    violation.expected = "every member places keys by view \(service.number), which it has settled"
-    if !restarted.isEmpty {
-      violation.seen += " \(Self.names(restarted)) restarted after settling view \(service.number)."
-    }
-    violation.subjects.insert(Subject(.view, service.number), at: 0)
-    violation.include(nodes: (nodes.filter(restarted.contains) + nodes).map { NodeID($0) })
-    return violation
+    try checker.checkHistories()
   }
 
   /// So many that each of a few members holds some of them.
   private static let placedKeys = 40
 
-  private static func names(_ nodes: [Int]) -> String { nodes.map { "n\($0)" }.joined(separator: " ") }
-
-  /// Demands that disks are filled evenly, and hold what they are to hold alone.
-  fileprivate func requireBalance(among members: [Int]) throws {
-    try trial.weighDisks()
-    let share =
-      StoreBounds.manyKeys * StoreBounds.replicas * (StoreBounds.valueBytes + StoreBounds.overheadBytes)
-      / members.count
-    for node in trial.nodes where trial.isUp[node] {
-      let percent = trial.bytesOnDisk[node] * 100 / share
-      let bounds = members.contains(node) ? StoreBounds.diskPercent : 0...10
-      guard !bounds.contains(percent) else { continue }
-      throw Violation(
-        .diskBalance,
-        seen:
-          """
-          n\(node) (\(members.contains(node) ? "one of \(members.count) members" : "no longer a member")) \
-          must store \(bounds.lowerBound) to \(bounds.upperBound) % of a member's fair share, but has \
-          \(trial.bytesOnDisk[node]) bytes on disk, which is \(percent) %. The share allows \
-          \(StoreBounds.overheadBytes) bytes per key in addition to the value.
-          """,
-        nodes: [NodeID(node)])
-    }
+  /// Asks every member where it places keys, and checks that.
+  func requirePlacement(_ service: ViewService) throws {
+    let keys = (0..<Self.placedKeys).map(name(of:))
+    try checker.requirePlacement(of: keys, locate(keys, askingNodes: service.members))
   }
 }

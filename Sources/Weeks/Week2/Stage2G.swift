@@ -14,18 +14,17 @@ extension Stage {
   private static let fast = Scenario(
     "2G.fast", "R = 1 and W = 1 while two of three replicas lag by seconds", points: 3,
     bound: "each request succeeds within \(StoreBounds.successMilliseconds) ms", seeds: 24, program: "store",
-    clusterSizes: [3, 5]
-  ) { trial in
-    let clients = StoreClients(trial, StoreBehaviour(keys: 2, quorums: [(1, 1)]))
-    try clients.start()
+    clusterSizes: [3, 5], recovers: false,
+    workload: { StoreClients($0, StoreBehaviour(keys: 2, quorums: [(1, 1)])) }
+  ) { trial, clients in
     for round in 0..<4 {
       let key = round % 2
       let holders = trial.choices.shuffled(try clients.locate(clients.name(of: key), askingNode: 1))
       for slow in holders.prefix(2) { trial.slow(slow) }
       let others = trial.nodes.filter { !holders.prefix(2).contains($0) }
       for client in 0...1 {
-        try clients.demandRead(key, by: client, through: trial.choices.element(of: others), nodes: 1)
-        try clients.demandWrite(key, by: client, through: trial.choices.element(of: others), nodes: 1)
+        try clients.requireRead(key, by: client, through: trial.choices.element(of: others), nodes: 1)
+        try clients.requireWrite(key, by: client, through: trial.choices.element(of: others), nodes: 1)
       }
       trial.setAllLinks(LinkProfile())
     }
@@ -56,7 +55,7 @@ extension Stage {
       for node in trial.nodes {
         for key in 0...1 { try clients.demand(.get, key, through: node, "all replicas are reachable") }
       }
-      try clients.judge()
+      try clients.checker.checkHistories()
     }
     try trial.handOverIfPlanned()
     try clients.requirePutsThroughEachNode()

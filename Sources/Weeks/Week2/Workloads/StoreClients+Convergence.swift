@@ -5,10 +5,10 @@ import Workloads
 
 /// Checks that replicas catch up, by read repair or in the background.
 extension StoreClients {
-  /// Lets as much time pass as replicas have to agree, and demands that they do: each of them, asked alone, knows of every
+  /// Lets as much time pass as replicas have to agree, and requires that they do: each of them, asked alone, knows of every
   /// write that was acknowledged, and all say the same.
   func requireAgreement() throws {
-    endStrikes()
+    trial.cancelPlannedCrashes()
     try settle()
     keepAllUp()
     // A smaller run waits as long: sooner, nobody promises to agree.
@@ -19,18 +19,16 @@ extension StoreClients {
       // A hint for a replica that stays down need not reach the other replicas.
       let hasAllReplicas = holders.allSatisfy(reachable.contains)
       for holder in holders where reachable.contains(holder) {
-        let words = try demandKnowledge(of: key, at: holder, knowsEverything: hasAllReplicas).filter {
+        let words = try requireVersions(of: key, at: holder, knowsEverything: hasAllReplicas).filter {
           $0.value != nil
         }
         .map { "\($0.write)" }.sorted().joined(separator: " ")
         replicas.append(
           Convergence.Replica(node: NodeID(holder), values: words.isEmpty ? [:] : [name(of: key): words]))
       }
-      if case .violated(let violation) = Convergence().check(replicas) {
-        try trial.always { throw histories[key].explaining(divergence: violation, probes: replicas.count) }
-      }
+try checker.requireConvergence(of: key, replicas)
     }
-    try judge()
+    try checker.checkHistories()
   }
 
   /// In some composed seeds, requests for other keys keep arriving, which must not postpone the background work.
@@ -47,7 +45,7 @@ extension StoreClients {
 
   /// Requires one read of all surviving replicas to repair them.
   func requireRepair(of key: Int) throws {
-    try demandRead(key, by: 0, quorum: survivingReplicas, nodes: survivingReplicas)
+    try requireRead(key, by: 0, quorum: survivingReplicas, nodes: survivingReplicas)
     try awaitRepair()
     let holders = try locate(name(of: key), askingNode: reachable[0])
     try requireKnowing(key, holders.filter(reachable.contains))
@@ -59,13 +57,13 @@ extension StoreClients {
     try trial.always { try trial.advance(milliseconds: StoreBounds.repairMilliseconds + 100) }
   }
 
-  /// Demands that each of a key's replicas, asked alone, knows of every write that was acknowledged.
+  /// Requires that each of a key's replicas, asked alone, knows of every write that was acknowledged.
   func requireKnowing(_ key: Int, _ holders: [Int]) throws {
-    repairingRead = histories[key].reads.indices.last
-    defer { repairingRead = nil }
+    checker.repairingRead = histories[key].reads.indices.last
+    defer { checker.repairingRead = nil }
     for holder in trial.choices.shuffled(holders).prefix(2) {
-      _ = try demandKnowledge(of: key, at: holder)
+      _ = try requireVersions(of: key, at: holder)
     }
-    try judge()
+    try checker.checkHistories()
   }
 }

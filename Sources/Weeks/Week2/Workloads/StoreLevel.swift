@@ -1,4 +1,4 @@
-/// What a scenario's driver may require of a store. A scenario that the handout lets students pass early has a lower level
+/// What a scenario's random phases and audit may require of a store. A scenario that the handout lets students pass early has a lower level
 /// than its stage.
 enum StoreLevel {
   case quorums, readRepair, antiEntropy, hintedHandoff

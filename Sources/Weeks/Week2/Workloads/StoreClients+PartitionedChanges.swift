@@ -49,7 +49,7 @@ extension StoreClients {
       whenClosing: {
         try deliverView(of: service, to: ahead)
         try read(0, by: 1, through: holders[2])
-        try judge()
+        try checker.checkHistories()
         trial.heal()
       })
   }
@@ -71,7 +71,7 @@ extension StoreClients {
       if lists[0] != lists[1] { trial.reachSituation() }
       try write(0, through: nodes[0])
       try read(0, by: 1, through: nodes[1])
-      try judge()
+      try checker.checkHistories()
       trial.heal()
       return true
     }
@@ -95,12 +95,12 @@ extension StoreClients {
         try trial.advance(milliseconds: 30)
       }
       guard pendingRequest(of: 1) == nil else { return true }
-      trial.endFaults {}
+      trial.healNetwork()
       return false
     }
     try settle()
-    try judge()
-    trial.endFaults {}
+    try checker.checkHistories()
+    trial.healNetwork()
   }
 
   /// Removes a replica while the only nodes that have a write cannot reach the new owner, for up to a minute.
@@ -125,7 +125,7 @@ extension StoreClients {
         trial.partition([holders, others])
         try deliverView(of: service, to: others)
         try read(0, by: 1, through: trial.choices.element(of: others))
-        try judge()
+        try checker.checkHistories()
         trial.heal()
       })
     trial.crash(holders[0])

@@ -7,7 +7,7 @@ import Workloads
 /// until the node has settled it. It is never wrong, and there is one change at a time.
 final class ViewService {
   private struct Delivery {
-    var requests: [Int]
+    var requests: [SentRequest]
     var boot: Int
     var sentMilliseconds: Int
   }
@@ -67,7 +67,7 @@ final class ViewService {
     return [joined, joined.filter { $0 != leaver }]
   }
 
-  /// Opens a change, or opens it again. `lost`: members that have fallen for good.
+  /// Opens a change, or opens it again. `lost`: members that are lost permanently.
   func open(_ members: [Int], lost: [Int] = []) {
     if members.contains(where: { !self.members.contains($0) }) { trial.note(operation: "join") }
     if self.members.contains(where: { !members.contains($0) }) { trial.note(operation: "leave") }
@@ -130,17 +130,19 @@ final class ViewService {
       guard trial.nowMilliseconds >= dueMilliseconds[node, default: 0] else { continue }
       if let delivery = deliveries[node] {
         // It may answer any of the times that it was asked.
-        if let reply = delivery.requests.lazy.compactMap({ self.trial.replies[$0] }).first {
-          try take(StoreReply(wireBytes: reply.body), from: node)
-          (settledBoots[node], settledMicroseconds[node]) = (delivery.boot, reply.timeMicroseconds)
-          if next != nil { updateChange { $0.settledMicroseconds[NodeID(node)] = reply.timeMicroseconds } }
+        if let answered = delivery.requests.first(where: \.isAnswered), let time = answered.replyMicroseconds,
+          let reply: StoreReply = try answered.reply()
+        {
+          try take(reply, from: node)
+          (settledBoots[node], settledMicroseconds[node]) = (delivery.boot, time)
+          if next != nil { updateChange { $0.settledMicroseconds[NodeID(node)] = time } }
           continue
         }
         let age = trial.nowMilliseconds - delivery.sentMilliseconds
         guard delivery.boot != trial.boots[node] || age >= Self.patienceMilliseconds else { continue }
       }
       guard let view = views.last else { return }
-      let request = trial.request(StoreRequest.view(view), to: node, client: Self.client, isStep: false)
+      let request = trial.send(StoreRequest.view(view), to: node, client: Self.client)
       let earlier = deliveries[node].map { $0.boot == trial.boots[node] ? $0.requests : [] } ?? []
       deliveries[node] = Delivery(
         requests: earlier + [request], boot: trial.boots[node], sentMilliseconds: trial.nowMilliseconds)
@@ -148,18 +150,7 @@ final class ViewService {
   }
 
   private func take(_ reply: StoreReply, from node: Int) throws {
-    guard case .settled(let number) = reply else {
-      throw Violation(
-        .viewReply,
-        seen: "n\(node) must answer a view with `settled`, but it sent a different reply.",
-        subjects: [Subject(.view, self.number)], nodes: [NodeID(node)])
-    }
-    guard number == self.number else {
-      throw Violation(
-        .viewReply,
-        seen: "n\(node) was sent view \(self.number), but its `settled` reply names view \(number).",
-        subjects: [Subject(.view, self.number)], nodes: [NodeID(node)])
-    }
+try ViewChecker().requireSettled(reply, view: number, from: node)
     settled.insert(node)
     if repeatsOldViews { repeatPreviousView(to: node) }
   }
@@ -167,70 +158,7 @@ final class ViewService {
   /// Delivers a delayed copy of the view before the current one, which needs no reply.
   func repeatPreviousView(to node: Int) {
     guard views.count == 2 else { return }
-    _ = trial.request(StoreRequest.view(views[0]), to: node, client: Self.client)
+    trial.send(StoreRequest.view(views[0]), to: node, client: Self.client, isStep: true)
   }
 }
 
-extension StoreClients {
-  /// Changes the members while the clients work, and waits until the change is closed. The clients ask members, and, from when
-  /// it is closed, the new ones.
-  ///
-  /// `lost`: members that have fallen for good. `during` is called now and then with how long the change has been open, and
-  /// says whether something still keeps nodes from each other. `whenClosing` is called before any node has the closing view.
-  func change(
-    _ service: ViewService, to members: [Int], lost: [Int] = [],
-    during: (_ milliseconds: Int) throws -> Bool = { _ in false }, whenClosing: () throws -> Void = {}
-  ) throws {
-    // Shrinking may have dropped the crash. A lost node gets no more views, so it would acknowledge writes under its old one.
-    try trial.always { for node in lost where trial.isUp[node] { trial.crash(node) } }
-    service.open(members, lost: lost)
-    try finishChange(service, during: during, whenClosing: whenClosing)
-  }
-
-  /// Continues a change until its closing view is settled.
-  func finishChange(
-    _ service: ViewService, during: (_ milliseconds: Int) throws -> Bool, whenClosing: () throws -> Void = {}
-  ) throws {
-    if service.next != nil {
-      try settle(service, during)
-      service.close()
-      reachable = service.concerned
-      try whenClosing()
-    }
-    try settle(service, during)
-    reachable = service.members
-    let departures = service.concerned.filter { !reachable.contains($0) }.compactMap {
-      service.settledMicroseconds[$0]
-    }
-    if let first = departures.min() {
-      excuseSloppyWrites(acknowledgedSince: first, maxQuorum: departures.count)
-    }
-  }
-
-  private func settle(_ service: ViewService, _ during: (_ milliseconds: Int) throws -> Bool) throws {
-    let start = trial.nowMilliseconds
-    var calmSince = start + service.delayMilliseconds.upperBound
-    let isSettled = try work(
-      until: {
-        if try during(trial.nowMilliseconds - start) { calmSince = trial.nowMilliseconds }
-        try service.serve()
-        return service.isSettled || trial.nowMilliseconds - calmSince > StoreBounds.settleMilliseconds
-      }, withinMilliseconds: 120_000)
-    guard isSettled, service.isSettled else {
-      let who = service.unsettled.map { "n\($0)" }.joined(separator: " ")
-      let members = service.members.map { "n\($0)" }.joined(separator: " ")
-      let next = service.next?.map { "n\($0)" }.joined(separator: " ")
-      let view: Text =
-        next.map { "the view that changes the members from \(members) to \($0)" }
-        ?? "the view with members \(members)"
-      throw Violation(
-        .viewSettled,
-        seen:
-          """
-          Every node must reply `settled` to \(view) within a fault-free period of \
-          \(StoreBounds.settleMilliseconds / 1_000) s, but \(who) did not.
-          """,
-        subjects: [Subject(.view, service.number)], nodes: service.unsettled.map { NodeID($0) })
-    }
-  }
-}

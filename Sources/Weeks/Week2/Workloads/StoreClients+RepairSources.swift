@@ -13,11 +13,11 @@ extension StoreClients {
     let holders = trial.choices.shuffled(try locate(name(of: key), askingNode: reachable[0]))
     let stale = holders[0]
     trial.isolate([stale])
-    try demandWrite(key, by: 0, through: holders[1], quorum: 2, nodes: 2)
+    try requireWrite(key, by: 0, through: holders[1], quorum: 2, nodes: 2)
     try trial.pass(milliseconds: trial.choices.next(in: 20...400))
     trial.setAllLinks(LinkProfile(delayMicroseconds: 1_000...1_000))
     trial.heal()
-    try demandRead(key, by: 1, through: stale, quorum: replicas)
+    try requireRead(key, by: 1, through: stale, quorum: replicas)
     // That is enough for a design in which another replica sends the repair.
     try trial.pass(milliseconds: 5)
     trial.isolate([stale])
@@ -49,12 +49,6 @@ extension StoreClients {
       return true
     }
     guard sends.allSatisfy({ trial.hits(of: $0) == 0 }) else { return }
-    throw Violation(
-      .eventualConvergence.headed("Replicas compare their data periodically"),
-      seen: """
-        No replica of the key \(StoreWords.key(key)) has sent any message in the \
-        \(StoreBounds.agreementMilliseconds / 1_000) s since all nodes restarted, so none has compared its data.
-        """,
-      subjects: [Subject(.key, key)], nodes: holders.sorted().map { NodeID($0) })
+throw checker.noComparison(of: key, among: holders)
   }
 }

@@ -23,9 +23,9 @@ extension StoreClients {
       try useFallbackReplica(of: key)
       try requireAgreement()
     } else {
-      try judge()
+      try checker.checkHistories()
     }
-    if level == .membership { try requireSiblings() }
+    if level == .membership { try checker.requireSiblings() }
     try manyKeys?.requireSample(
       through: trial.choices.element(of: reachable), quorum: survivingReplicas,
       citing: level == .membership ? .restartAfterChanges : .acknowledgedWritesVisible)
@@ -47,20 +47,20 @@ extension StoreClients {
       let quorum = min(quorums(of: key).write, survivingReplicas)
       try readBack(key)
       for node in reachable {
-        try demandWrite(key, by: 0, through: node, quorum: quorum, nodes: survivingReplicas)
+        try requireWrite(key, by: 0, through: node, quorum: quorum, nodes: survivingReplicas)
       }
     }
   }
 
   private func readBack(_ key: Int) throws {
-    try demandRead(
+    try requireRead(
       key, by: 0, quorum: min(quorums(of: key).read, survivingReplicas), nodes: survivingReplicas)
   }
 
   private func deleteAndWriteAgain(_ key: Int) throws {
     for deletes in [true, false] {
       let quorum = min(quorums(of: key).write, survivingReplicas)
-      try demandWrite(key, by: 0, quorum: quorum, deletes: deletes, nodes: survivingReplicas)
+      try requireWrite(key, by: 0, quorum: quorum, deletes: deletes, nodes: survivingReplicas)
       try readBack(key)
     }
   }
@@ -77,7 +77,7 @@ extension StoreClients {
     try write(key, by: 2, through: holders[1], quorum: 2)
     try read(key, by: 2, through: holders[1], quorum: 2)
     trial.heal()
-    try judge()
+    try checker.checkHistories()
   }
 
   /// Reads through a fallback replica that reaches one replica, and then leaves it with the only copy of a write.
@@ -86,39 +86,26 @@ extension StoreClients {
     guard let fallback = trial.choices.shuffled(reachable).first(where: { !holders.contains($0) }) else {
       return
     }
-    try demandWrite(key, by: 0, quorum: replicas)
+    try requireWrite(key, by: 0, quorum: replicas)
     let replica = trial.choices.element(of: holders)
     behaviour.isSloppy = true
     trial.isolate(trial.nodes.filter { $0 != fallback && $0 != replica })
     try read(key, by: 1, through: fallback, quorum: 2)
-    try requireLastWrite(of: key, inSloppyReadThrough: fallback, reaching: replica)
+    try checker.requireLastWrite(of: key, inSloppyReadThrough: fallback, reaching: replica)
     trial.isolate([fallback])
     try write(key, by: 2, through: fallback, quorum: 1)
     trial.heal()
   }
 
-  private func requireLastWrite(of key: Int, inSloppyReadThrough node: Int, reaching replica: Int) throws {
-    guard let write = histories[key].writes.last, let read = histories[key].reads.last,
-      read.callMicroseconds > write.callMicroseconds, !read.found.contains(where: { $0.name == write.name })
-    else { return }
-    throw Violation(
-      .sloppyQuorumRequired.headed("A sloppy read merges the replies of R nodes"),
-      seen: """
-        A sloppy-quorum read of \(StoreWords.key(name(of: key))) through n\(node) with R = 2 must merge the \
-        reply of n\(replica), the only other reachable node. That replica has \(write.name), but the read \
-        returned \(read.result).
-        """,
-      subjects: [Subject(.value, write.name), Subject(.key, name(of: key))],
-      nodes: [NodeID(node), NodeID(replica)], witnesses: [write.witness, read.witness])
-  }
-
   // MARK: Keys named after disk keys
 
-  /// Collects `diskKeys` from now on.
-  func recordDiskKeys() {
-    trial.observe = { [weak self] _, record in
-      if case .persisted(let key) = record { self?.diskKeys.insert(key) }
+  /// Collects `diskKeys`, in the runs that use them.
+  var invariants: [Invariant] {
+    guard Swarm(trial).shape("disk-keys", false, or: false, true) || recordsDiskKeys else { return [] }
+    let writes = Invariant(.everything) { [self] event in
+      if case .persisted(let key) = event.kind { diskKeys.insert(key) }
     }
+    return [writes]
   }
 
   /// The disk keys that no client has used as a key.

@@ -20,11 +20,11 @@ extension StoreClients {
   /// Delivers a view that is due, and restarts the node between two effects of its handler.
   private func restart(_ node: Int, inNextViewOf service: ViewService) throws {
     let isEarly = trial.choices.chance(partsPerMillion: 700_000)
-    strike(node, occurrence: 1) { hit, _ in isEarly ? hit.afterFirstWrite : 0...hit.effects.count }
+    trial.planCrash(of: node) { hit, _ in isEarly ? hit.afterFirstWrite : 0...hit.effects.count }
     try service.serve(only: node)
     try trial.advance(milliseconds: 1)
     if !trial.isUp[node] { trial.note(situation: "crash-while-dropping-records") }
-    try raiseTheFallen()
+    try restartCrashedMembers()
   }
 
   /// Keeps outdated records in flight to a node while `leave` removes it, and delivers them after it has dropped its own.
@@ -52,7 +52,7 @@ extension StoreClients {
 
   /// Adds a node that restarts in every handler in which it sends or persists something before its last write.
   func addWithRestartsBeforeWrites(_ node: Int, _ service: ViewService) throws {
-    var strike: Int? = trial.strikeHalfway(node, restarts: true)
+    var strike: Int? = trial.planCrashBeforeLastWrite(of: node, restarts: true)
     func endStrike() { if let watch = strike.take() { trial.unwatch(watch) } }
     try change(service, to: service.members + [node]) { milliseconds in
       if milliseconds >= 1_500 || service.next == nil { endStrike() }
@@ -146,12 +146,12 @@ extension StoreClients {
     trial.isolate(writers)
     for (client, writer) in writers.enumerated() {
       for key in restingKeys {
-        if restartsAfterEach { strikeAfterReplying(writer) }
+        if restartsAfterEach { planCrashAfterReply(writer) }
         if try write(key, by: client, through: writer, quorum: 1) == .stored {
           trial.note(situation: "sloppy-put-after-transfer")
           trial.reachSituation()
         }
-        try raiseTheFallen()
+        try restartCrashedMembers()
       }
     }
   }

@@ -3,11 +3,11 @@ import Runner
 import Workloads
 
 /// The swarm of stages 2C to 2F, which also continues their scripts.
-extension StoreClients: StageDriver {
+extension StoreClients {
   /// The members that have not been lost.
   var survivors: [Int] { viewService.members.filter { !trial.lostNodes.contains($0) } }
 
-  func takeOver() throws {
+  func continueScript() throws {
     let swarm = Swarm(trial)
     let script = behaviour
     behaviour = StoreBehaviour(swarm, concurrency: script.concurrency)
@@ -20,36 +20,50 @@ extension StoreClients: StageDriver {
       return try churn(changes: 1, endsWithSloppyChange: swarm.shapeHas("sloppy-change"))
     }
     (behaviour.restMilliseconds, reachable) = (0...60, survivors)
-    try endureFaults(rounds: 4)
+    try injectFaults(rounds: 4)
   }
 
   /// Lets the clients work under random faults, ends those, and runs every check of the level.
   ///
   /// - Parameter expendable: The nodes of which an extended seed may lose one.
-  func endureFaults(rounds: Int, expendable: [Int] = []) throws {
+  func endureFaults(rounds: Int, expendable: [Int]) throws {
+    try injectFaults(rounds: rounds, expendable: expendable)
+    try trial.withoutHandOver(recover)
+  }
+
+  func injectFaults(rounds: Int) throws { try injectFaults(rounds: rounds, expendable: []) }
+
+  private func injectFaults(rounds: Int, expendable: [Int]) throws {
     let swarm = Swarm(trial)
     behaviour.drawsQuorumKinds = level == .hintedHandoff && swarm.shapeHas("quorum-kinds")
     let nemesis = swarm.storeNemesis()
     if swarm.losesNode { nemesis.lasting.expendable = expendable }
-    try nemesis.run(rounds: rounds, milliseconds: 50...600, work: work(milliseconds:))
+    try nemesis.run(rounds: rounds, milliseconds: 50...600) { try work(milliseconds: $0) }
     reachable = survivors
     if swarm.shapeHas("isolated-writes") { try writeOnIsolatedNodes() }
-    try trial.always { try requireRecovery() }
   }
 
+  /// A membership change ends its own faults, and has its own checks.
+  func endFaults() throws { if level != .membership { try repairCluster() } }
+
   /// Replicas are probed before other requests can repair them.
-  private func requireRecovery() throws {
+  func requireGoals() throws {
     switch level {
-    case .quorums, .membership: try closeInCalm()
+    case .membership: return
+    case .quorums:
+      try work(untilSucceeded: 20)
+      try close()
     case .readRepair:
       if trial.isComposed {
-        try endFaultsAndRequests()
+        try trial.pass(milliseconds: 1)
+        try settle()
         for key in histories.indices { try requireRepair(of: key) }
+        try repairCluster()
       }
-      try closeInCalm()
+      try work(untilSucceeded: 20)
+      try close()
       try requireRepair(of: 0)
     case .antiEntropy, .hintedHandoff:
-      try endFaults()
       try requireAgreement()
       try work(untilSucceeded: 20)
     }
@@ -57,7 +71,7 @@ extension StoreClients: StageDriver {
 
   /// Returns when every node runs and no request is pending.
   func endFaultsAndRequests() throws {
-    try endFaults()
+    try repairCluster()
     try trial.pass(milliseconds: 1)
     try settle()
   }
@@ -97,7 +111,7 @@ extension StoreClients: StageDriver {
       backgroundWrites += 1
       let version = StoreVersion(WriteID(client: 91, number: backgroundWrites), "v")
       let key = Self.backgroundPrefix + String(backgroundWrites)
-      _ = trial.request(StoreRequest.put(key, version, .none, .strict(1)), to: node, client: 91)
+      trial.send(StoreRequest.put(key, version, .none, .strict(1)), to: node, client: 91, isStep: true)
     }
   }
 

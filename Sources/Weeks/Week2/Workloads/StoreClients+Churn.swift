@@ -14,7 +14,7 @@ extension StoreClients {
       if behaviour.busyKeys != 0 { try work(untilSucceeded: 20) }
       try close()
     }
-    try requireSiblings()
+    try checker.requireSiblings()
     guard endsWithSloppyChange, try trySloppyQuorums() else { return }
     try changeUnderFaults(viewService, Swarm(trial, phase: changes))
     try requireAgreement()
@@ -28,7 +28,7 @@ extension StoreClients {
     let leaver = leavers.first
     let nemesis = swarm.storeNemesis()
     nemesis.preferredVictim = { leaver }
-    try nemesis.run(rounds: 2, milliseconds: 50...300, work: work(milliseconds:))
+    try nemesis.run(rounds: 2, milliseconds: 50...300) { try work(milliseconds: $0) }
     try overwriteRestingKeys(through: leaver ?? trial.choices.element(of: reachable))
     service.delayMilliseconds = swarm.setting("view-delay", 0...1_500, or: 0...0)
     var steps = swarm.setting("faults-during-change", 10, or: 0)
@@ -48,13 +48,13 @@ extension StoreClients {
         try nemesis.step()
       } else if steps == 0, !isRepaired {
         nemesis.end()
-        try trial.always { try trial.endFaults { try trial.endCrashes(planned: []) } }
+        try trial.always { try trial.endFaults() }
         isRepaired = true
       }
       return !isRepaired
     }
     nemesis.end()
-    try trial.always { try endFaults() }
+    try trial.always { try repairCluster() }
     for node in leavers { trial.crash(node) }
   }
 
@@ -140,7 +140,7 @@ extension StoreClients {
       guard pair.count == 2, oldReplicas.contains(stale) else { continue }
       trial.note(situation: "missed-delete-handed-over")
       trial.isolate(trial.nodes.filter { !pair.contains($0) })
-      try demandRead(key, by: 3, through: pair[0], quorum: 2, nodes: 2)
+      try requireRead(key, by: 3, through: pair[0], quorum: 2, nodes: 2)
     }
     trial.heal()
   }
@@ -160,7 +160,7 @@ extension StoreClients {
 
   /// Switches the clients to sloppy quorums, and returns whether the store has them. Stage 2F does not require 2E.
   func trySloppyQuorums() throws -> Bool {
-    // The driver starts with strict quorums, and the program may end here.
+    // The random phases start with strict quorums, and the program may end here.
     trial.cancelHandOver()
     return try trial.always {
       try settle()

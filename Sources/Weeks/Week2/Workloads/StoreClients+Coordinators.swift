@@ -15,7 +15,7 @@ extension StoreClients {
       openWrite(0, by: 0, through: holders[0], quorum: replicas)
     }
     _ = try work(
-      until: { pendingRequest(of: 0) == nil }, withinMilliseconds: 2 * StoreBounds.answerMilliseconds)
+      polling: { pendingRequest(of: 0) == nil }, withinMilliseconds: 2 * StoreBounds.answerMilliseconds)
     reachable = Array(trial.nodes)
     try closeInCalm()
   }
@@ -24,12 +24,12 @@ extension StoreClients {
   func writeWhileSecondReplicaCrashes() throws {
     let holders = trial.choices.shuffled(try locate(name(of: 0), askingNode: 1))
     trial.isolate([holders[2]])
-    strikeHalfway([holders[1]])
+    trial.planCrashBeforeLastWrite(of: holders[1])
     try write(0, through: holders[0], quorum: 2)
     trial.isolate([holders[0]])
-    try raiseTheFallen()
+    try restartCrashedMembers()
     try read(0, by: 1, through: holders[1], quorum: 2)
-    try judge()
+    try checker.checkHistories()
     try writeThroughNonReplicaWhileReplicaCrashes()
     try closeInCalm()
   }
@@ -41,20 +41,20 @@ extension StoreClients {
     trial.partition([
       [coordinator, holders[0]], trial.nodes.filter { $0 != coordinator && $0 != holders[0] },
     ])
-    strikeHalfway([holders[0]])
+    trial.planCrashBeforeLastWrite(of: holders[0])
     try write(1, through: coordinator, quorum: 1)
     // The coordinator's retries could otherwise replace the lost copy.
     trial.isolate([coordinator])
-    try raiseTheFallen()
+    try restartCrashedMembers()
     try read(1, by: 1, through: holders[0], quorum: replicas)
-    try judge()
+    try checker.checkHistories()
   }
 
   /// Requires every node to accept a sloppy write with W = 1 while it reaches no other node.
   func requireWritesOnIsolatedNodes() throws {
     trial.isolate(Array(trial.nodes))
     for node in trial.nodes {
-      try demandWrite(
+      try requireWrite(
         0, by: trial.isComposed ? node % behaviour.clients : 0, through: node, quorum: 1, nodes: 1)
     }
   }
@@ -67,9 +67,9 @@ extension StoreClients {
     }
     trial.isolate(fallbacks)
     for (key, fallback) in fallbacks.enumerated() {
-      strikeAfterReplying(fallback)
+      planCrashAfterReply(fallback)
       try write(key, through: fallback, quorum: 1)
-      try raiseTheFallen()
+      try restartCrashedMembers()
     }
     try waitDuringOutage(milliseconds: trial.choices.element(of: [5_000, 120_000]))
     trial.heal()
