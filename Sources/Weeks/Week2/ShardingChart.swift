@@ -2,6 +2,7 @@ import Charts
 import LabKit
 import Localization
 import Runner
+import Workloads
 
 /// The chart of stage 2B: the student's ring beside ranges and a directory, on the same keys.
 ///

@@ -2,6 +2,7 @@ import Checkers
 import Curriculum
 import LabKit
 import Runner
+import Workloads
 
 extension Stage {
   /// 2B: which nodes hold which keys (Karger and others, 1997; DeCandia and others, 2007, 4.2 and 4.3).

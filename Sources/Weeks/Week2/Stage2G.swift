@@ -35,12 +35,13 @@ extension Stage {
   private static let linearizable = Scenario(
     "2G.linearizable", "linearizable gets and puts under faults",
     points: 5, bound: "after the faults, each request succeeds within \(StoreBounds.successMilliseconds) ms",
-    seeds: 80, program: "store", clusterSizes: [3, 5]
+    seeds: 80, program: "store", clusterSizes: [3, 5], recovers: false
   ) { trial in
     let clients = RegisterClients(trial, clients: trial.isExtended ? 6 : 4, keys: trial.isExtended ? 1 : 2)
-    try clients.start()
+    return clients
+  } script: { trial, clients in
     if trial.isExtended { try clients.putWithPartitionBetweenRounds(1) }
-    for key in 0...1 { try clients.demandHalfWritten(key) }
+    for key in 0...1 { try clients.requireHalfWrittenPut(key) }
     trial.setAllLinks(.harsh)
     for _ in 0..<8 {
       clients.disturb()
@@ -53,9 +54,9 @@ extension Stage {
       try clients.work(milliseconds: 300)
       try clients.drain()
       for node in trial.nodes {
-        for key in 0...1 { try clients.demand(.get, key, through: node, "all replicas are reachable") }
+        for key in 0...1 { try clients.requireSuccess(.get, key, through: node, "all replicas are reachable") }
       }
-      try clients.checker.checkHistories()
+      try clients.checker.checkHistory()
     }
     try trial.handOverIfPlanned()
     try clients.requirePutsThroughEachNode()
@@ -67,10 +68,9 @@ extension Stage {
   private static let minority = Scenario(
     "2G.minority", "linearizable requests succeed only on the majority side", points: 2,
     bound: "each request succeeds within \(StoreBounds.successMilliseconds) ms", seeds: 48, program: "store",
-    clusterSizes: [3, 5]
-  ) { trial in
-    let clients = RegisterClients(trial, clients: 3, keys: 2)
-    try clients.start()
+    clusterSizes: [3, 5], recovers: false,
+    workload: { RegisterClients($0, clients: 3, keys: 2) }
+  ) { trial, clients in
     for round in 0..<4 {
       let key = round % 2
       let holders = trial.choices.shuffled(try clients.locate(key))
@@ -78,7 +78,7 @@ extension Stage {
       let many = trial.nodes.filter { !few.contains($0) }
       trial.partition([few, many])
       for kind in [RegisterClients.Kind.put, .get] {
-        try clients.demand(
+        try clients.requireSuccess(
           kind, key, through: trial.choices.element(of: many), "two of the key's three replicas are reachable"
         )
         try clients.forbid(
@@ -88,7 +88,8 @@ extension Stage {
       trial.heal()
       try clients.requireGet(key, through: holders[1], despiteCrashOf: holders[0])
     }
-    try clients.endureFaults(rounds: 6, expendable: Array(trial.nodes))
+    try clients.injectFaults(rounds: 6, expendable: Array(trial.nodes))
+    try trial.withoutHandOver(clients.recover)
   }
   .extended(oneIn: 8, clusterSizes: [3, 4, 6])
   .reaching("a replica crashes right after sending to the coordinator of a pending get")

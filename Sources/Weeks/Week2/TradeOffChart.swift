@@ -2,6 +2,7 @@ import Charts
 import LabKit
 import Localization
 import Runner
+import Workloads
 
 /// The chart of stage 2G: what the student's own store costs and what it gives for each R and W and in its linearizable mode,
 /// in a partition and without one (Abadi, 2012, "PACELC").
@@ -46,7 +47,7 @@ public struct TradeOffChart: Sendable {
     var rows: [(name: Text, figures: Figures?)] = []
     for mode in modes {
       switch runner.observe(
-        "2G.chart", program: "store", nodes: nodes, { try TradeOffRun($0, mode).figures() })
+        "2G.chart", program: "store", nodes: nodes, workload: { TradeOffRun($0, mode) }, { _, run in try run.figures() })
       {
       case .made(let figures): rows.append((mode.name, figures))
       // The last mode may be still to be written.
@@ -110,154 +111,3 @@ public struct TradeOffChart: Sendable {
   }
 }
 
-/// One mode of a store, measured.
-private final class TradeOffRun {
-  private let trial: Trial
-  private let mode: TradeOffChart.Mode
-  private let key = StoreClients.key(0)
-  private var holders: [Int] = []
-  private var context = CausalContext.none
-  private var written = 0
-
-  init(_ trial: Trial, _ mode: TradeOffChart.Mode) {
-    self.trial = trial
-    self.mode = mode
-  }
-
-  func figures() throws -> TradeOffChart.Figures {
-    trial.boot(trial.nodes)
-    try trial.advance(milliseconds: 1)
-    holders = try locate()
-    var figures = TradeOffChart.Figures()
-    try measureTime(&figures)
-    try measurePartition(&figures)
-    try measureReads(&figures)
-    return figures
-  }
-
-  private func locate() throws -> [Int] {
-    let (_, reply) = try wait(for: trial.request(StoreRequest.locate(key), to: 1))
-    guard case .replicas(let nodes)? = reply else {
-      throw NotExercised("n1 did not report the replicas of a key")
-    }
-    return nodes.map(\.number)
-  }
-
-  // MARK: The three parts
-
-  private func measureTime(_ figures: inout TradeOffChart.Figures) throws {
-    keepFar(holders[0], TradeOffChart.farMilliseconds)
-    let near = trial.nodes.filter { $0 != holders[0] }
-    var times: (gets: [Int], puts: [Int]) = ([], [])
-    for _ in 0..<TradeOffChart.requests {
-      if let time = try put(through: trial.choices.element(of: near)) { times.puts.append(time) }
-      if let time = try get(through: trial.choices.element(of: near)) { times.gets.append(time) }
-    }
-    figures.getMilliseconds = median(times.gets)
-    figures.putMilliseconds = median(times.puts)
-    trial.setAllLinks(LinkProfile())
-  }
-
-  private func measurePartition(_ figures: inout TradeOffChart.Figures) throws {
-    let few = [holders[0]] + trial.nodes.filter { !holders.contains($0) }.prefix(1)
-    let many = trial.nodes.filter { !few.contains($0) }
-    trial.partition([few, many])
-    func percent(_ side: [Int]) throws -> Int {
-      var succeeded = 0
-      let rounds = TradeOffChart.requests / 4
-      for _ in 0..<rounds {
-        if try put(through: trial.choices.element(of: side)) != nil { succeeded += 1 }
-        if try get(through: trial.choices.element(of: side)) != nil { succeeded += 1 }
-      }
-      return succeeded * 100 / (2 * rounds)
-    }
-    figures.manyPercent = try percent(many)
-    figures.fewPercent = try percent(few)
-    trial.heal()
-    try trial.advance(milliseconds: StoreBounds.answerMilliseconds)
-  }
-
-  /// One client writes, one write after the other; four read all the time, and messages come late.
-  private func measureReads(_ figures: inout TradeOffChart.Figures) throws {
-    // What came before is known to all, by the widest request that there is.
-    _ = try wait(for: trial.request(StoreRequest.get(key, .strict(holders.count)), to: holders[0]))
-    try trial.advance(milliseconds: StoreBounds.answerMilliseconds)
-    trial.setAllLinks(
-      LinkProfile(delayMicroseconds: 1_000...150_000, lossPartsPerMillion: 100_000))
-    var write: (request: Int, number: Int, end: Int)?
-    var reads: [(request: Int, floor: Int, seen: Int, end: Int)] = []
-    var (finished, seen) = (0, 0)
-    while figures.reads < 4 * TradeOffChart.requests {
-      if let open = write, trial.replies[open.request] != nil || trial.nowMilliseconds > open.end {
-        if reply(to: open.request) == .stored { finished = open.number }
-        write = nil
-      }
-      if write == nil {
-        let request = send(through: trial.choices.element(of: Array(trial.nodes)))
-        write = (request, written, trial.nowMilliseconds + StoreBounds.answerMilliseconds)
-      }
-      for read in reads where trial.replies[read.request] != nil {
-        guard case .found(let versions, let context)? = reply(to: read.request) else { continue }
-        let newest = versions.map(\.write.number).max() ?? 0
-        figures.reads += 1
-        if newest < read.floor { figures.stale += 1 }
-        if newest < read.seen { figures.backward += 1 }
-        if newest >= seen { (seen, self.context) = (newest, context) }
-      }
-      reads.removeAll { trial.replies[$0.request] != nil || trial.nowMilliseconds > $0.end }
-      while reads.count < 4 {
-        let request = trial.request(
-          StoreRequest.get(key, mode.read), to: trial.choices.element(of: Array(trial.nodes)), client: 2)
-        reads.append((request, finished, seen, trial.nowMilliseconds + StoreBounds.answerMilliseconds))
-      }
-      guard trial.nowMilliseconds < 600_000 else { return }
-      try trial.pass(milliseconds: 50, stopsOnReply: true)
-    }
-  }
-
-  // MARK: Asking
-
-  private func send(through node: Int) -> Int {
-    written += 1
-    let version = StoreVersion(WriteID(client: 1, number: written), "v\(written)")
-    return trial.request(StoreRequest.put(key, version, context, mode.write), to: node)
-  }
-
-  /// How long a put took; nil if it did not succeed.
-  private func put(through node: Int) throws -> Int? {
-    let (time, reply) = try wait(for: send(through: node))
-    return reply == .stored ? time : nil
-  }
-
-  /// How long a get took; nil if it did not succeed.
-  private func get(through node: Int) throws -> Int? {
-    let (time, reply) = try wait(for: trial.request(StoreRequest.get(key, mode.read), to: node))
-    guard case .found(_, let context)? = reply else { return nil }
-    self.context = context
-    return time
-  }
-
-  private func wait(for request: Int) throws -> (milliseconds: Int, reply: StoreReply?) {
-    let start = trial.nowMicroseconds
-    _ = try trial.advance(
-      until: { self.trial.replies[request] != nil }, withinMilliseconds: StoreBounds.answerMilliseconds)
-    guard let found = trial.replies[request] else { return (StoreBounds.answerMilliseconds, nil) }
-    return ((found.timeMicroseconds - start) / 1_000, reply(to: request))
-  }
-
-  private func reply(to request: Int) -> StoreReply? {
-    trial.replies[request].flatMap { try? StoreReply(wireBytes: $0.body) }
-  }
-
-  private func median(_ times: [Int]) -> Int? {
-    times.isEmpty ? nil : times.sorted()[times.count / 2]
-  }
-
-  private func keepFar(_ node: Int, _ milliseconds: Int) {
-    let profile = LinkProfile(delayMicroseconds: (milliseconds * 1_000)...(milliseconds * 1_000 + 5_000))
-    for other in trial.nodes where other != node {
-      trial.command(.setLink(from: node, to: other, profile))
-      trial.command(.setLink(from: other, to: node, profile))
-    }
-  }
-}

@@ -1,6 +1,7 @@
 import Checkers
 import Curriculum
 import WeekSupport
+import Workloads
 
 extension Week {
   /// Week 2, for the registry.

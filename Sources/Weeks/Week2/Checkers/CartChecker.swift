@@ -1,6 +1,7 @@
 import Checkers
 import LabKit
 import Runner
+import Workloads
 
 /// Checks what each version of a cart may and must hold.
 final class CartChecker: RunChecker {

@@ -1,6 +1,7 @@
 import Checkers
 import LabKit
 import Runner
+import Workloads
 
 /// Many keys at once, each written without a context and read alone.
 final class ManyKeys {

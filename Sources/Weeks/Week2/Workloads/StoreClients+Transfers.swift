@@ -1,6 +1,7 @@
 import Checkers
 import LabKit
 import Runner
+import Workloads
 
 extension StoreClients {
   /// Adds a fourth member, which must get each of its keys. The other members must drop their copies of those.
