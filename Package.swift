@@ -117,7 +117,7 @@ let weeks: [Target] = [
     ["Checkers", "Curriculum", "LabKit", "Localization", "Runner", "WeekSupport", "Workloads"]),
   module(
     "Weeks/WeekSupport",
-    ["Checkers", "Cluster", "Curriculum", "LabKit", "Platform", "Runner", "Workloads"]),
+    ["Cluster", "Curriculum"]),
 ]
 
 let weekRegistry: Target = module(

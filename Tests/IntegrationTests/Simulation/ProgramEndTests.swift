@@ -80,7 +80,7 @@ struct ProgramEndTests {
 
   private func expectTrapInMessageHandler(_ runner: SuiteRunner) throws {
     // A checker that saw the previewed records would end the run before the trap.
-    let scenario = scenario { $0.observe = { _, _ in throw Undecided("a checker saw a preview") } }
+    let scenario = scenario { $0.observe(.everything) { _ in throw Undecided("a checker saw a preview") } }
     let run = runner.inspected(runner.replay(scenario, seed: 1, recorded: .crashed), of: scenario, seed: 1)
     let message = try #require(run.message).english
     #expect(message.hasPrefix("the node trapped in a handler of n2: Precondition failed: too many rounds"))

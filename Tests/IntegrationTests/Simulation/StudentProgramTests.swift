@@ -249,7 +249,7 @@ struct StudentProgramTests {
     for (reason, outcome) in reasons {
       let brokenOff = Scenario("0.off", "ends early", points: 1, program: "raft", clusterSizes: [5]) {
         trial in
-        trial.observe = { _, _ in throw reason }
+        trial.observe(.everything) { _ in throw reason }
         trial.boot(trial.nodes)
         // Far more than a program tells at once.
         try trial.advance(milliseconds: 600_000)

@@ -8,17 +8,19 @@ struct ComposedSeedTests {
   private static let composedSeed: UInt64 = 0xcccc_cc00_0000_0000
 
   /// Notes what the runner asks of it.
-  private final class Driver: StageDriver {
+  private final class Driver: Workload {
     let trial: Trial
     var calls: [String] = []
     var onTakeOver: () throws -> Void = {}
 
     init(_ trial: Trial) { self.trial = trial }
 
-    func takeOver() throws {
+    func continueScript() throws {
       calls.append("take over")
       try onTakeOver()
     }
+
+    func endFaults() {}
 
     func audit() throws { calls.append("audit") }
   }
@@ -31,11 +33,7 @@ struct ComposedSeedTests {
     let trial = Trial.ofToys(seed: seed)
     nonisolated(unsafe) let (driver, script) = (Driver(trial), script)
     driver.onTakeOver = { try takeOver(trial) }
-    var scenario = Scenario("0.any", "", points: 0, program: "toy", clusterSizes: [3]) { trial in
-      trial.register(driver)
-      try trial.start()
-      try script(trial, driver)
-    }
+    var scenario = Scenario("0.any", "", points: 0, program: "toy", clusterSizes: [3], workload: { _ in driver }, script: { try script($0, $1) })
     if hasSituation { scenario = scenario.reaching("a node is down") }
     try scenario.composed().run(trial)
     return driver
@@ -100,10 +98,8 @@ struct ComposedSeedTests {
       trial.boot(1)
       try trial.advance(milliseconds: 1)
     } _: { trial, _ in
-      trial.observe = { _, record in
-        guard case .faultChanged(let bytes) = record,
-          case .setClock(_, let drift, _) = try WorldCommand(wireBytes: bytes)
-        else { return }
+      trial.observe(.everything) { event in
+        guard case .setClock(_, let drift, _) = event.faultCommand else { return }
         drifts.append(drift)
       }
       trial.watch(Watch(.started)) { _, _ in hits += 1 }

@@ -45,10 +45,8 @@ struct ExtendedSeedTests {
     var (down, longest, delays) = (Set<Int>(), 0, Set<Int>())
     for seed in base..<base + 40 {
       let trial = Trial.ofToys(seed: seed)
-      trial.observe = { _, record in
-        if case .faultChanged(let bytes) = record,
-          case .setLink(_, _, let link) = try WorldCommand(wireBytes: bytes)
-        {
+      trial.observe(.everything) { event in
+ if case .setLink(_, _, let link) = event.faultCommand {
           delays.insert(link.delayMicroseconds.lowerBound / 1_000)
         }
       }

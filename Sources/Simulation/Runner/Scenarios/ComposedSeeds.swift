@@ -13,7 +13,7 @@ struct ComposedSeeds: Sendable {
 }
 
 extension Scenario {
-  /// This scenario with composed seeds. In those, `Trial.isComposed` is true, and the run's `StageDriver` takes over from
+  /// This scenario with composed seeds. In those, `Trial.isComposed` is true, and the run's workload takes over from
   /// the script. A scenario that has started a nemesis does not hand over.
   ///
   /// - Parameter period: One seed in so many is composed; at least 2.

@@ -56,7 +56,11 @@ public struct Scenario: Sendable {
     self.isScattered = isScattered
     self.isShrunk = isShrunk
     self.pool = pool
-    self.run = { try $0.perform(run) }
+    self.run = { trial in
+      // An observer usually refers to the trial.
+      defer { trial.observers.all = [] }
+      try run(trial)
+    }
   }
 }
 

@@ -1,6 +1,6 @@
 import LabKit
 
-/// The point at which a script stopped for its stage's driver. It is thrown to leave the script.
+/// The point at which a script stopped for random faults. It is thrown to leave the script.
 public struct HandOver: Error, Sendable {
   /// The nodes that the script's situation or its latest faults were about, the latest first.
   public let nodes: [Int]
@@ -51,9 +51,9 @@ extension Trial {
     }
   }
 
-  /// Marks a point between two steps of a script at which the driver could take over.
+  /// Marks a point between two steps of a script at which it may hand over.
   ///
-  /// `advance(milliseconds:)` and the clients' work do that. A driver adds its other safe points.
+  /// `advance(milliseconds:)` and the clients' work do that. A workload adds its other safe points.
   public func offerHandOver(beforeWaiting milliseconds: Int = 0) throws {
     try handOverIfSituationIsReached()
     guard case .atRandom(let oneIn) = handOverState.plan, !handOverState.involvedNodes.isEmpty else { return }
@@ -67,18 +67,18 @@ extension Trial {
     try handOverIfPlanned(waitMilliseconds: isLong ? milliseconds : 0)
   }
 
-  /// Marks a point within a wait at which the driver could take over, so that it starts soon after the situation.
+  /// Marks a point within a wait at which the script may hand over, so that it does soon after the situation.
   public func handOverIfSituationIsReached() throws {
     if handOverState.hasReachedSituation, case .atSituation = handOverState.plan { try handOverIfPlanned() }
   }
 
-  /// Marks the last point at which the driver could take over, such as before final checks that cannot be repeated.
+  /// Marks the last point at which the script may hand over, such as before final checks that cannot be repeated.
   public func handOverIfPlanned() throws { try handOverIfPlanned(waitMilliseconds: 0) }
 
   /// Lets the script run to its end.
   public func cancelHandOver() { handOverState.plan = nil }
 
-  /// Runs a part of a script that must not be left halfway, such as a request that the driver does not know about.
+  /// Runs a part of a script that must not be left halfway, such as a request that the workload does not know about.
   public func withoutHandOver<Result>(_ body: () throws -> Result) rethrows -> Result {
     handOverState.uninterruptibleDepth += 1
     defer { handOverState.uninterruptibleDepth -= 1 }
@@ -93,7 +93,7 @@ extension Trial {
   }
 
   private func handOverIfPlanned(waitMilliseconds: Int) throws {
-    guard handOverState.plan != nil, handOverState.driver != nil || handOverState.isInScript, handOverState.uninterruptibleDepth == 0
+    guard handOverState.plan != nil, handOverState.isInScript, handOverState.uninterruptibleDepth == 0
     else { return }
     handOverState.plan = nil
     throw HandOver(nodes: handOverState.involvedNodes, waitMilliseconds: waitMilliseconds)

@@ -1,7 +1,7 @@
 import LabKit
 
 extension Trial {
-  /// For `observe`: what the trace shows of the message that was sent last.
+  /// For an observer: what the trace shows of the message that was sent last.
   package var lastMessageBody: ArraySlice<UInt8>? { reader.messageBody }
 
   func consume(_ batch: [UInt8]) throws {
@@ -9,9 +9,8 @@ extension Trial {
     digest.add(batch)
     recording?.append(contentsOf: batch)
     // Held for the whole batch, not taken up anew for every record.
-    let observe = observe
     let observers = observers.all
-    let seesOnlyNews = (observe == nil || observesOnlyNews) && !self.observers.needEverything
+    let seesOnlyNews = !self.observers.needEverything
     var wire = WireReader(batch)
     while let tag = try reader.nextTag(&wire) {
       if seesOnlyNews, tag == .timerSet, counts.storm.place != nil {
@@ -66,9 +65,8 @@ extension Trial {
         .faultChanged, .continued, .weighed, .diskWeighed, .source:
         break
       }
+      if observers.isEmpty { continue }
       do {
-        try observe?(time, record)
-        if observers.isEmpty { continue }
         let event = self.observers.reader.event(for: record, at: time)
         for observer in observers { try observer.see(event) }
       } catch {

@@ -32,11 +32,6 @@ public final class Trial {
   /// How often each node has started.
   public internal(set) var boots: [Int]
   public internal(set) var replies: [Int: (timeMicroseconds: Int, body: [UInt8])] = [:]
-  /// Sees every record, or only news, in order, before anything else happens.
-  public var observe: ((_ timeMicroseconds: Int, _ record: TraceRecord) throws -> Void)?
-  /// Whether `observe` is spared three quarters of all records: the messages, timers and values to persist that nodes ask for,
-  /// and the messages, timers and requests that they handle, but for the first of these after an output or a start.
-  public var observesOnlyNews = false
   var observers = TraceObservers()
   /// The numbers of the requests that have a reply, in the order of the replies.
   package internal(set) var answeredRequests: [Int] = []
