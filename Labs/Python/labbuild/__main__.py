@@ -68,7 +68,7 @@ def _main_module(root: Path, trees: dict[str, ast.Module], programs: dict[str, s
         outlines(trees.values()),
         possible_shared_stores(trees),
     )
-    source = f"from labkit._host.program import Manifest, main\nmain(Manifest{manifest!r})"
+    source = f"from labkit._host.main import Manifest, main\nmain(Manifest{manifest!r})"
     return compile(source, "<main>", "exec")
 
 

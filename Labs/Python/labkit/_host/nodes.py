@@ -129,7 +129,7 @@ class Host(ABC):
             return describe_node(node)
         if operation == _FINGERPRINT:
             # Its imports would delay every test run.
-            from labkit._host.fingerprint import fingerprint
+            from labkit._fingerprint import fingerprint
 
             return fingerprint(node)
         mark = node.entry(index)

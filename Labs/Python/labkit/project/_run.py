@@ -66,7 +66,7 @@ class ProjectRun:
         return self._convert(operation, body)
 
     def _save_memory(self) -> int:
-        from labkit._host.fingerprint import fingerprint
+        from labkit._fingerprint import fingerprint
 
         memory = (self._memories, [each.reply for each in self._cluster.operations])
         number = self._saved_ids.setdefault(fingerprint(memory), len(self._saved))
