@@ -38,10 +38,12 @@ final class CafeRun: Workload {
   /// Every request must have its reply, and those must match what the server has on its disk.
   func requireGoals() throws {
     let replies = try checker.requireReplies()
+    var listing: SentRequest?
     if checker.hasOrders {
       trial.crash(Self.server)
       try trial.endCrashes()
+      listing = trial.send(CafeRequest.listOrders, to: Self.server)
     }
-    try checker.requireListedOrders(matching: replies)
+    try checker.requireListedOrders(listing, matching: replies)
   }
 }

@@ -25,12 +25,10 @@ final class CafeChecker: RunChecker {
   /// Waits for the reply to each of the customer's requests.
   func requireReplies() throws -> [CafeReply] { try zip(sent, rules.requests).map(reply) }
 
-  func requireListedOrders(matching replies: [CafeReply]) throws {
+  /// `listing` is the request for the server's orders, in a stage that has orders.
+  func requireListedOrders(_ listing: SentRequest?, matching replies: [CafeReply]) throws {
     var orders: [String] = []
-    if hasOrders {
-      let request = trial.send(CafeRequest.listOrders, to: CafeRun.server)
-      if case .orders(let listed) = try reply(to: request, asking: .listOrders) { orders = listed }
-    }
+    if let listing, case .orders(let listed) = try reply(to: listing, asking: .listOrders) { orders = listed }
     try rules.check(replies, orders: orders)
   }
 

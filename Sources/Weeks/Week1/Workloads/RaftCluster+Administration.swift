@@ -126,11 +126,11 @@ extension RaftCluster {
   func insist(
     until isDone: () -> Bool, everyMilliseconds pause: Int,
     withinMilliseconds limit: Int = RaftBounds.progressSeconds * 1_000, _ attempt: () -> Void,
-    otherwise violation: () -> Violation
+    otherwise failure: () -> Violation
   ) throws {
     let end = trial.nowMilliseconds + trial.timeLimit(limit)
     while !isDone() {
-      guard trial.nowMilliseconds < end else { throw violation() }
+      guard trial.nowMilliseconds < end else { throw failure() }
       attempt()
       _ = try trial.advance(until: isDone, withinMilliseconds: pause)
     }
