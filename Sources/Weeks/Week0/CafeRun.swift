@@ -29,7 +29,8 @@ final class CafeRun: Workload {
   }
 
   func injectFaults(rounds: Int) throws {
-    let nemesis = Nemesis(Swarm(trial), FaultTargets(crashable: [Self.server], connected: [Self.server, Self.client]))
+    let nemesis = Nemesis(
+      Swarm(trial), FaultTargets(crashable: [Self.server], connected: [Self.server, Self.client]))
     try nemesis.run(rounds: rounds, milliseconds: 20...400) { milliseconds in
       try ask(.order(trial.choices.element(of: ["tea", "cake"])), waiting: milliseconds)
     }

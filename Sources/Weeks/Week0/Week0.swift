@@ -52,7 +52,8 @@ extension Stage {
     ], exploration: .exactlyOnce)
 
   private static func cafe(
-    _ id: String, _ title: Text, faultRounds: Int = 0, script: @escaping @Sendable (CafeRun) throws -> Void = { _ in }
+    _ id: String, _ title: Text, faultRounds: Int = 0,
+    script: @escaping @Sendable (CafeRun) throws -> Void = { _ in }
   ) -> Scenario {
     Scenario(
       id, title, points: 1, program: "cafe", clusterSizes: [1], spareNodes: 1, faultRounds: faultRounds,

@@ -35,5 +35,7 @@ extension RaftStatuses {
     trial.isUp[node] && trial.statuses[node][RaftStatus.Field.role.rawValue] == role.rawValue
   }
 
-  private func status(_ node: Int, _ field: RaftStatus.Field) -> Int { Int(trial.statuses[node][field.rawValue]) }
+  private func status(_ node: Int, _ field: RaftStatus.Field) -> Int {
+    Int(trial.statuses[node][field.rawValue])
+  }
 }

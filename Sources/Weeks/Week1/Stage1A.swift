@@ -20,7 +20,7 @@ extension Stage {
     let leader = try cluster.awaitLeader()
     let term = cluster.term(leader)
     try trial.advance(milliseconds: RaftBounds.stableSeconds * 1_000)
-try cluster.checker.requireStillLeader(leader, term: term)
+    try cluster.checker.requireStillLeader(leader, term: term)
   }
 
   private static let reelect = Scenario(
@@ -39,7 +39,7 @@ try cluster.checker.requireStillLeader(leader, term: term)
       try trial.advance(milliseconds: trial.choices.next(in: 0...1_000))
       if crashes { trial.boot(old) } else { trial.heal() }
       try cluster.awaitLeader()
-try cluster.checker.requireStepDown(of: old, from: oldTerm, reaching: new)
+      try cluster.checker.requireStepDown(of: old, from: oldTerm, reaching: new)
     }
   }
   .extended(oneIn: 6, clusterSizes: [3, 4, 5, 6])
@@ -61,7 +61,7 @@ try cluster.checker.requireStepDown(of: old, from: oldTerm, reaching: new)
     trial.boot(trial.nodes)
     if rest.count >= trial.majority { try cluster.awaitLeader(among: rest) }
     try trial.advance(milliseconds: 4_000)
-try cluster.checker.requireNoLeader(in: minority)
+    try cluster.checker.requireNoLeader(in: minority)
     trial.heal()
     try cluster.awaitLeader()
   }
@@ -85,7 +85,8 @@ try cluster.checker.requireNoLeader(in: minority)
   }
 
   private static let tie = Scenario(
-    "1A.tie", "split votes are resolved", points: 2, program: "raft", clusterSizes: [3, 4, 5], recovers: false,
+    "1A.tie", "split votes are resolved", points: 2, program: "raft", clusterSizes: [3, 4, 5],
+    recovers: false,
     workload: { RaftCluster($0, in: .leaderElection, startsNodes: false) }
   ) { trial, cluster in
     cluster.checker.statusChanged = { [unowned cluster, unowned trial] node, _, _ in
@@ -141,6 +142,6 @@ try cluster.checker.requireNoLeader(in: minority)
     let term = cluster.term(leader)
     try trial.advance(milliseconds: 10_000)
     let perSecond = (trial.messagesSent.values.reduce(0, +) - before) / 10
-try cluster.checker.requireIdleLeader(leader, term: term, messagesPerSecond: perSecond)
+    try cluster.checker.requireIdleLeader(leader, term: term, messagesPerSecond: perSecond)
   }
 }

@@ -84,7 +84,7 @@ extension Stage {
     let commit = cluster.commitIndex(leader)
     let commands = (0..<5).map { _ in cluster.propose(to: leader) }
     try trial.advance(milliseconds: 3_000)
-try cluster.checker.requireNoCommit(beyond: commit, of: commands, in: kept)
+    try cluster.checker.requireNoCommit(beyond: commit, of: commands, in: kept)
     trial.heal()
     try cluster.agree(on: 2)
     if trial.isExtended { try cluster.reelectFormerLeader() }
@@ -115,13 +115,14 @@ try cluster.checker.requireNoCommit(beyond: commit, of: commands, in: kept)
 
   private static let concurrent = Scenario(
     "1B.concurrent", "many concurrent proposals", points: 1,
-    bound: "all applied within \(RaftBounds.concurrentSeconds) s", program: "raft", clusterSizes: [3, 5], recovers: false,
+    bound: "all applied within \(RaftBounds.concurrentSeconds) s", program: "raft", clusterSizes: [3, 5],
+    recovers: false,
     workload: { RaftCluster($0, in: .logReplication) }
   ) { _, cluster in
     let leader = try cluster.awaitLeader()
     let term = cluster.term(leader)
     let commands = (0..<20).map { _ in cluster.propose(to: leader) }
-try cluster.checker.requireConcurrentCommands(commands, at: leader, term: term)
+    try cluster.checker.requireConcurrentCommands(commands, at: leader, term: term)
   }
 
   private static let deaf = Scenario(
@@ -157,7 +158,8 @@ try cluster.checker.requireConcurrentCommands(commands, at: leader, term: term)
 
   private static let behind = Scenario(
     "1B.behind", "a node with 50 conflicting entries from 5 terms catches up", points: 1,
-    bound: "at most \(RaftBounds.mostRoundTripsToCatchUp) round trips", program: "raft", clusterSizes: [5], recovers: false,
+    bound: "at most \(RaftBounds.mostRoundTripsToCatchUp) round trips", program: "raft", clusterSizes: [5],
+    recovers: false,
     workload: { RaftCluster($0, in: .logReplication) }
   ) { trial, cluster in
     let laggard = try cluster.awaitLeader()
@@ -235,7 +237,7 @@ try cluster.checker.requireConcurrentCommands(commands, at: leader, term: term)
       until: { cluster.commitIndex(laggard) > shared },
       withinMilliseconds: RaftBounds.progressSeconds * 1_000)
     guard cluster.isLeader(second) else { throw NotExercised("n\(second) did not stay the leader") }
-try cluster.checker.requireCatchUp(of: laggard, beyond: shared, from: second, hasHappened: hasCaughtUp)
+    try cluster.checker.requireCatchUp(of: laggard, beyond: shared, from: second, hasHappened: hasCaughtUp)
     if delay == far { trips = (trial.nowMilliseconds - start) * 1_000 / (2 * delay) }
     try trial.measure(
       "round trips to find the last matching entry", trips,
@@ -284,7 +286,7 @@ try cluster.checker.requireCatchUp(of: laggard, beyond: shared, from: second, ha
     for _ in 0..<count {
       // The commands go one at a time, so that batching cannot explain a second copy.
       let command = cluster.propose(to: leader, payload: Array(repeating: 0x78, count: size))
-try cluster.checker.requireLargeCommand(command, bytes: size, at: leader)
+      try cluster.checker.requireLargeCommand(command, bytes: size, at: leader)
     }
     let most = trial.nodes.filter { $0 != leader }.map { trial.bytesSent[$0] }.max() ?? 0
     try trial.measure(

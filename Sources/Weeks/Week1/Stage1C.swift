@@ -68,7 +68,8 @@ extension Stage {
   .extended(oneIn: 16, clusterSizes: [5])
 
   private static let figure8 = Scenario(
-    "1C.figure8", "Figure 8 of the paper, step by step", points: 2, program: "raft", clusterSizes: [5], recovers: false,
+    "1C.figure8", "Figure 8 of the paper, step by step", points: 2, program: "raft", clusterSizes: [5],
+    recovers: false,
     workload: { RaftCluster($0, in: .persistence) }
   ) { trial, cluster in
     if trial.isExtended { return try cluster.playFigure8WithBacklog() }
@@ -148,8 +149,8 @@ extension Stage {
     clusterSizes: [3, 4, 5, 7], faultRounds: 36,
     workload: { RaftCluster($0, in: .persistence) },
     epilogue: { _, cluster in
-    try cluster.requireAnswers()
-  }
+      try cluster.requireAnswers()
+    }
   )
   .extended(oneIn: 10, clusterSizes: [3, 4, 5, 6])
 

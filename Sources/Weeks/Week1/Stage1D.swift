@@ -41,7 +41,7 @@ extension Stage {
       if crashes { trial.boot(away) } else { trial.heal() }
       if trial.isComposed { try cluster.loseReplies(of: away, to: leader) }
       try cluster.agree(on: 2)
-try cluster.checker.requireInstallation(at: away, from: leader, beyond: before)
+      try cluster.checker.requireInstallation(at: away, from: leader, beyond: before)
     }
   }
 
@@ -61,7 +61,7 @@ try cluster.checker.requireInstallation(at: away, from: leader, beyond: before)
       try cluster.agree(on: 2)
     }
     try cluster.checker.requireSnapshots()
-try cluster.checker.requireRestoredSnapshots()
+    try cluster.checker.requireRestoredSnapshots()
   }
 
   private static let late = Scenario(
@@ -189,7 +189,7 @@ try cluster.checker.requireRestoredSnapshots()
       try trial.advance(milliseconds: 25)
       if isElected, isRival, let new, cluster.isLeader(new), cluster.term(away) == cluster.term(new) {
         trial.reachSituation()
-try cluster.checker.requireFollower(away, of: new)
+        try cluster.checker.requireFollower(away, of: new)
         trial.boot(trial.nodes.filter { !trial.isUp[$0] })
         trial.heal()
         try cluster.agree(on: 1)
@@ -225,8 +225,8 @@ try cluster.checker.requireFollower(away, of: new)
     program: "replica", clusterSizes: [3, 4, 5, 7], faultRounds: 36,
     workload: { RaftCluster($0, in: .logCompaction) },
     epilogue: { _, cluster in
-    try cluster.checker.requireCompactLogs()
-  }
+      try cluster.checker.requireCompactLogs()
+    }
   )
   .extended(oneIn: 6, clusterSizes: [3, 4, 5, 6])
 }

@@ -22,7 +22,8 @@ extension Stage {
   }
 
   private static let concurrent = Scenario(
-    "1E.concurrent", "many concurrent clients", points: 3, program: "key-value", clusterSizes: [3, 5], recovers: false,
+    "1E.concurrent", "many concurrent clients", points: 3, program: "key-value", clusterSizes: [3, 5],
+    recovers: false,
     workload: { KeyValueClients($0, ClientBehaviour(clients: 8, keys: 3)) }
   ) { _, clients in
     try clients.cluster.awaitLeader()

@@ -46,7 +46,7 @@ extension Stage {
           until: { cluster.isLeader(target) }, withinMilliseconds: isBusy ? 3 : 2 * limit, stepMilliseconds: 1
         )
       }
-try cluster.checker.requireTransfer(from: leader, to: target, term: term, since: start)
+      try cluster.checker.requireTransfer(from: leader, to: target, term: term, since: start)
       try trial.measure(
         "ms to transfer leadership", trial.nowMilliseconds - start, .atMost(limit),
         requirement: .transferIsFast, nodes: [NodeID(leader), NodeID(target)])
@@ -61,7 +61,8 @@ try cluster.checker.requireTransfer(from: leader, to: target, term: term, since:
 
   private static let abandoned = Scenario(
     "1F.abandoned", "a leader aborts a transfer to an unreachable node", points: 1,
-    bound: "within \(RaftBounds.abandonMilliseconds) ms", program: "elastic", clusterSizes: [3, 5], recovers: false,
+    bound: "within \(RaftBounds.abandonMilliseconds) ms", program: "elastic", clusterSizes: [3, 5],
+    recovers: false,
     workload: { RaftCluster($0, in: .administration) }
   ) { trial, cluster in
     for _ in 0..<2 {
@@ -83,7 +84,9 @@ try cluster.checker.requireTransfer(from: leader, to: target, term: term, since:
         until: { commands.contains { command in others.allSatisfy { cluster.hasApplied($0, command) } } },
         everyMilliseconds: 50, withinMilliseconds: 2 * limit,
         { if let leader = cluster.leader(among: others) { commands.append(cluster.propose(to: leader)) } },
-        otherwise: { cluster.checker.stuckTransfer(from: leader, to: target, among: others, afterMilliseconds: 2 * limit) })
+        otherwise: {
+          cluster.checker.stuckTransfer(from: leader, to: target, among: others, afterMilliseconds: 2 * limit)
+        })
       try trial.measure(
         "ms to abort a failed leadership transfer", trial.nowMilliseconds - start,
         .atMost(limit),
@@ -115,7 +118,7 @@ try cluster.checker.requireTransfer(from: leader, to: target, term: term, since:
       trial.isolate([away])
       try cluster.agree(on: trial.choices.next(in: 0...3), among: others)
       try trial.advance(milliseconds: 4_000)
-try cluster.checker.requireTerm(term, atIsolated: away)
+      try cluster.checker.requireTerm(term, atIsolated: away)
       guard cluster.isLeader(leader), cluster.term(leader) == term else {
         throw NotExercised("the leader changed unexpectedly")
       }
@@ -126,7 +129,7 @@ try cluster.checker.requireTerm(term, atIsolated: away)
       try cluster.agree(on: 1)
     }
     // Replies now take as long as a timeout, so some arrive after their election has ended.
-cluster.checker.forbidLeadersToCampaign()
+    cluster.checker.forbidLeadersToCampaign()
     trial.setAllLinks(LinkProfile(delayMicroseconds: 1_000...120_000))
     for _ in 0..<8 {
       if let leader = cluster.leader(among: Array(trial.nodes)) { trial.crash(leader) }
@@ -205,7 +208,7 @@ cluster.checker.forbidLeadersToCampaign()
     try cluster.checker.requireMembersShown()
     try cluster.agree(on: 2)
     let rest = try cluster.remove(old, from: Array(trial.nodes))
-try cluster.checker.requireStepDown(ofRemoved: old)
+    try cluster.checker.requireStepDown(ofRemoved: old)
     let leader = try cluster.awaitLeader(among: rest)
     try cluster.agree(on: 1, among: rest)
     guard cluster.isLeader(leader) else { throw NotExercised("the leader changed unexpectedly") }
@@ -297,7 +300,7 @@ try cluster.checker.requireStepDown(ofRemoved: old)
       try cluster.agree(on: 2, among: rest)
       trial.heal()
       try cluster.agree(on: 1, among: members)
-try cluster.checker.requireRollback(to: members, without: spare)
+      try cluster.checker.requireRollback(to: members, without: spare)
     }
     _ = try cluster.add(spare, to: members)
   }
@@ -322,12 +325,14 @@ try cluster.checker.requireRollback(to: members, without: spare)
     let before = cluster.checker.installations
     trial.heal()
     try cluster.agree(on: 1)
-    guard cluster.checker.installations > before else { throw NotExercised("n\(away) caught up without a snapshot") }
+    guard cluster.checker.installations > before else {
+      throw NotExercised("n\(away) caught up without a snapshot")
+    }
     for node in members { trial.crash(node) }
     try trial.advance(milliseconds: trial.choices.next(in: 1...300))
     trial.boot(members)
     try cluster.agree(on: 1)
-try cluster.checker.requireRestoredMembers(members)
+    try cluster.checker.requireRestoredMembers(members)
   }
 
   private static let churn = Scenario(

@@ -39,8 +39,9 @@ public struct ShardingChart: Sendable {
 
   static let plan = ChartPlan("your ring compared with ranges and a directory") { runner in
     let hash = PlacementHash(seed: runner.baseSeed)
-    return runner.observe("2B.chart", program: "placement", workload: { PlacementRun($0, keys, hash: hash) }) { _, run in try ring(run) }
-      .map { chart(ring: $0, hash: hash) }
+    return runner.observe("2B.chart", program: "placement", workload: { PlacementRun($0, keys, hash: hash) })
+    { _, run in try ring(run) }
+    .map { chart(ring: $0, hash: hash) }
   }
 
   // MARK: The four placements

@@ -14,7 +14,8 @@ extension Stage {
 
   private static let lamport = Scenario(
     "2A.lamport", "Lamport clocks with message loss, reordering and crashes", points: 2,
-    bound: "every cause has a smaller timestamp than its effect", program: "lamport", clusterSizes: [3, 4, 5], recovers: false
+    bound: "every cause has a smaller timestamp than its effect", program: "lamport",
+    clusterSizes: [3, 4, 5], recovers: false
   ) { trial in
     let run = ClockRun(trial, checking: .lamport)
     trial.setAllLinks(stormyLinks)
@@ -32,7 +33,8 @@ extension Stage {
 
   private static let vector = Scenario(
     "2A.vector", "vector clocks distinguish before, after and concurrent", points: 2,
-    bound: "every pair of timestamps compares correctly", program: "vector", clusterSizes: [3, 4, 5], recovers: false,
+    bound: "every pair of timestamps compares correctly", program: "vector", clusterSizes: [3, 4, 5],
+    recovers: false,
     workload: { ClockRun($0) }
   ) { trial, run in
     try run.live()
@@ -41,7 +43,8 @@ extension Stage {
 
   private static let storm = Scenario(
     "2A.storm", "vector clocks with message loss, reordering and crashes", points: 1,
-    bound: "every pair of timestamps compares correctly", program: "vector", clusterSizes: [3, 4, 5], recovers: false
+    bound: "every pair of timestamps compares correctly", program: "vector", clusterSizes: [3, 4, 5],
+    recovers: false
   ) { trial in
     let run = ClockRun(trial)
     let swarm = Swarm(trial)
@@ -60,7 +63,8 @@ extension Stage {
 
   private static let merge = Scenario(
     "2A.merge", "a merged vector clock covers the events of both inputs", points: 1,
-    bound: "every pair of timestamps compares correctly", program: "vector", clusterSizes: [3, 4, 5], recovers: false,
+    bound: "every pair of timestamps compares correctly", program: "vector", clusterSizes: [3, 4, 5],
+    recovers: false,
     workload: { ClockRun($0) }
   ) { _, run in
     try run.live()
@@ -124,4 +128,3 @@ extension Stage {
   }
   .composed(oneIn: 8)
 }
-

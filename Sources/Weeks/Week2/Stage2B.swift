@@ -13,7 +13,8 @@ extension Stage {
 
   private static let owner = Scenario(
     "2B.owner", "every key has one owner as nodes join and leave", points: 1,
-    bound: "the owner is first in the key's preference list", program: "placement", clusterSizes: [1], recovers: false,
+    bound: "the owner is first in the key's preference list", program: "placement", clusterSizes: [1],
+    recovers: false,
     workload: { PlacementRun($0, keys: 50) }
   ) { trial, run in
     _ = (try run.owners(), try run.lists(1))
@@ -177,7 +178,8 @@ extension Stage {
     bound: "hashes have only \(PlacementBounds.collidingBits) bits", seeds: 60, program: "placement",
     clusterSizes: [2], recovers: false
   ) { trial in
-    let run = PlacementRun(trial, keys: 150, hash: PlacementHash(seed: trial.choices.next(), bits: PlacementBounds.collidingBits))
+    let run = PlacementRun(
+      trial, keys: 150, hash: PlacementHash(seed: trial.choices.next(), bits: PlacementBounds.collidingBits))
     return run
   } script: { trial, run in
     let bits = PlacementBounds.collidingBits
@@ -191,7 +193,7 @@ extension Stage {
     try run.begin(PlacementHash(seed: trial.choices.next(), bits: bits))
     try run.add(servers)
     guard try run.lists(servers.count) != lists || run.followsWiderHash(servers) else {
-throw run.checker.ignoredHashFunction()
+      throw run.checker.ignoredHashFunction()
     }
   }
   .extended(oneIn: 5)
@@ -209,7 +211,7 @@ extension PlacementRun {
     let gone = trial.choices.element(of: members())
     try remove(gone)
     let after = try owners(ofFirst: 100)
-try checker.requireOwnersToStay(from: before, to: after, removing: gone)
+    try checker.requireOwnersToStay(from: before, to: after, removing: gone)
   }
 
   fileprivate func requireOwnerFirst() throws {

@@ -64,7 +64,8 @@ extension Stage {
 
   private static let quorum = Scenario(
     "2C.quorum", "each request sets its own R or W, counted in replicas", points: 4,
-    bound: "no request succeeds with too few replicas", seeds: 48, program: "store", clusterSizes: [2, 3, 5], recovers: false,
+    bound: "no request succeeds with too few replicas", seeds: 48, program: "store", clusterSizes: [2, 3, 5],
+    recovers: false,
     workload: { StoreClients($0, StoreBehaviour(keys: 2)) }
   ) { trial, clients in
     if trial.isExtended { return try clients.requireTimeoutUnderLoad() }
@@ -135,7 +136,8 @@ extension Stage {
       if trial.choices.chance(partsPerMillion: 300_000) {
         for node in holders { trial.planCrashBeforeLastWrite(of: node) }
       } else {
-        trial.planCrash(of: holders[trial.choices.next(in: 0...1)], at: trial.choices.element(of: [.persisted, .replied]))
+        trial.planCrash(
+          of: holders[trial.choices.next(in: 0...1)], at: trial.choices.element(of: [.persisted, .replied]))
       }
       try clients.write(key, by: client, through: holders[0])
       trial.setAllLinks(LinkProfile())
@@ -232,7 +234,8 @@ extension Stage {
   .composed()
 
   private static let chaos = Scenario(
-    "2C.chaos", "all faults combined", points: 3, seeds: 84, program: "store", clusterSizes: [3, 5], recovers: false
+    "2C.chaos", "all faults combined", points: 3, seeds: 84, program: "store", clusterSizes: [3, 5],
+    recovers: false
   ) { trial in
     let swarm = Swarm(trial)
     let clients = StoreClients(
@@ -297,7 +300,7 @@ extension StoreClients {
       let first = try locate(name(of: key), askingNode: 1)
       for node in trial.nodes.dropFirst() {
         let other = try locate(name(of: key), askingNode: node)
-try checker.requireSameReplicas(of: key, other, at: node, as: first)
+        try checker.requireSameReplicas(of: key, other, at: node, as: first)
       }
     }
   }

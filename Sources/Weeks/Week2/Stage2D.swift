@@ -12,7 +12,8 @@ extension Stage {
 
   private static let siblings = Scenario(
     "2D.siblings", "concurrent writes stay siblings until a write merges them", points: 3,
-    bound: "a read returns all siblings and nothing else", seeds: 40, program: "store", clusterSizes: [3, 5], recovers: false
+    bound: "a read returns all siblings and nothing else", seeds: 40, program: "store", clusterSizes: [3, 5],
+    recovers: false
   ) { trial in
     let count = trial.isExtended ? 24 : 4
     let clients = StoreClients(trial, StoreBehaviour(clients: count, keys: 1, concurrency: .siblings))
@@ -67,7 +68,8 @@ extension Stage {
     return clients
   } script: { trial, clients in
     for _ in 0..<6 {
-      trial.planCrash(of: trial.choices.element(of: Array(trial.nodes)), occurrence: trial.choices.next(in: 1...4))
+      trial.planCrash(
+        of: trial.choices.element(of: Array(trial.nodes)), occurrence: trial.choices.next(in: 1...4))
       try clients.work(milliseconds: trial.choices.next(in: 200...700))
       trial.boot(trial.nodes.filter { !trial.isUp[$0] })
     }

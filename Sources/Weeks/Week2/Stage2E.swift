@@ -50,7 +50,8 @@ extension Stage {
 
   private static let strict = Scenario(
     "2E.strict", "a strict quorum counts only replicas, not other nodes", points: 2,
-    bound: "no request succeeds with too few replicas", seeds: 24, program: "store", clusterSizes: [5, 6], recovers: false
+    bound: "no request succeeds with too few replicas", seeds: 24, program: "store", clusterSizes: [5, 6],
+    recovers: false
   ) { trial in
     let clients = StoreClients(trial, StoreBehaviour(keys: 2, concurrency: .siblings), level: .readRepair)
     return clients

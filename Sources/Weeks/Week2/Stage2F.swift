@@ -161,14 +161,14 @@ extension Stage {
     try clients.begin()
     let service = clients.viewService
     if trial.isExtended {
-        if trial.firstMembers > 4 { try clients.changeWithDelayedReply(service) }
-        clients.behaviour.quorums = [(2, 2)]
-        try clients.changeWithSplitViews(service)
-        try clients.requireKnowledge(service)
-        let holders = try clients.changeSlowly(service)
-        try clients.requireKnowledge(service)
-        try clients.changeWithWriteFromOldView(service, restoring: holders)
-        try clients.requireKnowledge(service)
+      if trial.firstMembers > 4 { try clients.changeWithDelayedReply(service) }
+      clients.behaviour.quorums = [(2, 2)]
+      try clients.changeWithSplitViews(service)
+      try clients.requireKnowledge(service)
+      let holders = try clients.changeSlowly(service)
+      try clients.requireKnowledge(service)
+      try clients.changeWithWriteFromOldView(service, restoring: holders)
+      try clients.requireKnowledge(service)
       return
     }
     service.delayMilliseconds = 0...4_000
@@ -204,7 +204,9 @@ extension Stage {
     "2F.crash", "nodes crash during handoff and restart", points: 2, bound: settling,
     seeds: 24, program: "store", clusterSizes: [4, 5], spareNodes: 1, recovers: false
   ) { trial in
-    if trial.isExtended { return StoreClients.movingOneKey(trial, writeQuorum: trial.choices.next(in: 1...2)) }
+    if trial.isExtended {
+      return StoreClients.movingOneKey(trial, writeQuorum: trial.choices.next(in: 1...2))
+    }
     let clients = StoreClients(
       trial, StoreBehaviour(keys: 8, busyKeys: 4, quorums: [(2, 2), (3, 1)], restMilliseconds: 0...150),
       level: .membership)
@@ -214,8 +216,8 @@ extension Stage {
     try clients.begin()
     let service = clients.viewService
     if trial.isExtended {
-        try clients.changeWithBlockedTransfer(service)
-        try clients.requireKnowledge(service)
+      try clients.changeWithBlockedTransfer(service)
+      try clients.requireKnowledge(service)
       return
     }
     for members in service.joinThenLeave() {
@@ -241,7 +243,8 @@ extension Stage {
         }
         fallen = milliseconds / 400
         trial.restartCrashedNodes()
-        trial.planCrash(of: trial.choices.element(of: service.concerned),
+        trial.planCrash(
+          of: trial.choices.element(of: service.concerned),
           at: trial.choices.element(of: [.persisted, .replied]), occurrence: trial.choices.next(in: 1...3))
         return true
       }
@@ -340,7 +343,8 @@ extension StoreClients {
   /// Clients of one key, without view delays and without random requests, which would repair what a script loses.
   fileprivate static func movingOneKey(_ trial: Trial, writeQuorum: Int) -> StoreClients {
     let quorums = (write: writeQuorum, read: StoreBounds.replicas + 1 - writeQuorum)
-    let clients = StoreClients(trial, StoreBehaviour(keys: 1, busyKeys: 0, quorums: [quorums]), level: .membership)
+    let clients = StoreClients(
+      trial, StoreBehaviour(keys: 1, busyKeys: 0, quorums: [quorums]), level: .membership)
     clients.viewService.delayMilliseconds = 0...0
     return clients
   }

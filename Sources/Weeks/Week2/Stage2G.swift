@@ -54,7 +54,9 @@ extension Stage {
       try clients.work(milliseconds: 300)
       try clients.drain()
       for node in trial.nodes {
-        for key in 0...1 { try clients.requireSuccess(.get, key, through: node, "all replicas are reachable") }
+        for key in 0...1 {
+          try clients.requireSuccess(.get, key, through: node, "all replicas are reachable")
+        }
       }
       try clients.checker.checkHistory()
     }

@@ -47,7 +47,8 @@ public struct TradeOffChart: Sendable {
     var rows: [(name: Text, figures: Figures?)] = []
     for mode in modes {
       switch runner.observe(
-        "2G.chart", program: "store", nodes: nodes, workload: { TradeOffRun($0, mode) }, { _, run in try run.figures() })
+        "2G.chart", program: "store", nodes: nodes, workload: { TradeOffRun($0, mode) },
+        { _, run in try run.figures() })
       {
       case .made(let figures): rows.append((mode.name, figures))
       // The last mode may be still to be written.
@@ -110,4 +111,3 @@ public struct TradeOffChart: Sendable {
     .bar(Double(part), words: "\(part) of \(whole) reads")
   }
 }
-

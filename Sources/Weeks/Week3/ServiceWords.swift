@@ -85,7 +85,8 @@ enum ServiceWords {
   static func durations(_ milliseconds: [SagaStep: Int]) -> Text {
     milliseconds.sorted { $0.key < $1.key }.map { step, duration -> Text in
       duration == ChoreographyClients.neverMilliseconds
-        ? " In this run, the \(step) step never finishes." : " In this run, the \(step) step takes \(duration) ms."
+        ? " In this run, the \(step) step never finishes."
+        : " In this run, the \(step) step takes \(duration) ms."
     }.joined(by: "")
   }
 
@@ -170,7 +171,8 @@ enum ServiceWords {
   /// What a request asks for, as a verdict quotes it.
   static func action(_ request: AccountRequest) -> Text {
     switch request {
-    case .command(let command, let account, let id): "\(command.text) cents, account \(account), command \(id)"
+    case .command(let command, let account, let id):
+      "\(command.text) cents, account \(account), command \(id)"
     case .balance(let account, let version): "get the balance of \(account) at version \(version) or later"
     case .total: "get the total of all accounts"
     case .rebuild: "rebuild"

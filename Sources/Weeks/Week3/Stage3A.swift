@@ -101,7 +101,8 @@ extension Stage {
     for round in 0..<6 {
       trial.setAllLinks(round % 2 == 0 ? LinkProfile() : .harsh)
       trial.planCrash(
-        of: trial.choices.next(in: trial.nodes), at: trial.choices.element(of: [.persisted, .replied, .sent]),
+        of: trial.choices.next(in: trial.nodes),
+        at: trial.choices.element(of: [.persisted, .replied, .sent]),
         occurrence: trial.choices.next(in: 1...4))
       let hasCrashed = try clients.workUntilCrash(withinMilliseconds: trial.choices.next(in: 100...600))
       if hasCrashed { try clients.work(milliseconds: trial.choices.next(in: 0...1) * 300) }

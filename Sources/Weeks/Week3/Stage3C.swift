@@ -142,7 +142,9 @@ extension Stage {
     }
     try clients.holdOutage(ofOneOf: [ConsumerClients.provider, ConsumerClients.provider, NodeID.log.number])
   } epilogue: { trial, clients in
-    if trial.sentCount(like: .transferred(id: "")) > clients.checker.transfers.count { trial.reachSituation() }
+    if trial.sentCount(like: .transferred(id: "")) > clients.checker.transfers.count {
+      trial.reachSituation()
+    }
   }
   .reaching("the provider receives a transfer that it has already executed")
   .extended(oneIn: 12)

@@ -138,7 +138,8 @@ extension Stage {
   .composed()
 
   private static let chaos = Scenario(
-    "3D.chaos", "all faults combined", points: 3, bound: settleBound, program: "saga", clusterSizes: [1], faultRounds: 12
+    "3D.chaos", "all faults combined", points: 3, bound: settleBound, program: "saga", clusterSizes: [1],
+    faultRounds: 12
   ) { trial in
     let clients = SagaClients(trial, isFaultFree: false)
     let swarm = Swarm(trial)

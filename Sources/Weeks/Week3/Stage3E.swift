@@ -130,7 +130,8 @@ extension Stage {
           of: service, at: trial.choices.element(of: [.persisted, .persisted, .sent, .replied]),
           occurrence: trial.choices.next(in: 1...8))
       }
-      try clients.work(milliseconds: trial.choices.next(in: 50...500), untilCrashOf: Array(AccountClients.services))
+      try clients.work(
+        milliseconds: trial.choices.next(in: 50...500), untilCrashOf: Array(AccountClients.services))
       try trial.endCrashes()
     }
     // One node makes up for what the other forgets, unless both crash at the same point.
@@ -153,7 +154,8 @@ extension Stage {
   ) { trial in
     let clients = AccountClients(trial, isFaultFree: false)
     let swarm = Swarm(trial)
-    clients.mix = .init(restMilliseconds: 0...40, accounts: swarm.setting("accounts", 3, or: 1), largePercent: 40)
+    clients.mix = .init(
+      restMilliseconds: 0...40, accounts: swarm.setting("accounts", 3, or: 1), largePercent: 40)
     clients.mix.withdrawalPercent = swarm.rate("withdrawals", 50, or: 80)
     clients.mix.queryPercent = swarm.rate("queries", 40, or: 85)
     clients.fill(events: trial.choices.next(in: 0...swarm.rate("old-events", 100, or: 300)))

@@ -66,7 +66,8 @@ extension Stage {
   } script: { trial, clients in
     for _ in 0..<8 {
       clients.planCrashOfService()
-      try clients.work(milliseconds: trial.choices.next(in: 50...600), untilCrashOf: Array(ChoreographyClients.services))
+      try clients.work(
+        milliseconds: trial.choices.next(in: 50...600), untilCrashOf: Array(ChoreographyClients.services))
       // The restarted service finds two contrary events, and may read them in either order.
       clients.cancelSomeOrders()
       try clients.work(milliseconds: trial.choices.next(in: 0...400))

@@ -12,7 +12,9 @@ enum DetectorChart {
     runner.observe("4F.chart", program: "supervisor", workload: { HealingClients($0) }) { trial, clients in
       var beats: [Int: [Int]] = [:]
       trial.observe(.everything) { event in
-        guard case .received(let message) = event.kind, message.to == HealingClients.supervisor, message.kind == "beat" else { return }
+        guard case .received(let message) = event.kind, message.to == HealingClients.supervisor,
+          message.kind == "beat"
+        else { return }
         beats[message.from, default: []].append(event.microseconds)
       }
       let watch = SilenceWatch(clients)
@@ -34,7 +36,9 @@ enum DetectorChart {
 
   private static let longestSeconds = 10
 
-  private static func chart(_ watch: SilenceWatch, _ beats: [Int: [Int]], until end: Int, own: Chart.Point) -> Chart {
+  private static func chart(_ watch: SilenceWatch, _ beats: [Int: [Int]], until end: Int, own: Chart.Point)
+    -> Chart
+  {
     let others = (1...longestSeconds).map { seconds in
       Chart.Point(
         "\(seconds) s", across: Double(seconds),
@@ -69,7 +73,9 @@ enum DetectorChart {
   }
 
   /// How often somebody would have been suspected wrongly who is suspected after such a silence.
-  private static func mistakes(ofTimeout timeout: Int, _ watch: SilenceWatch, _ beats: [Int: [Int]], until end: Int) -> Int {
+  private static func mistakes(
+    ofTimeout timeout: Int, _ watch: SilenceWatch, _ beats: [Int: [Int]], until end: Int
+  ) -> Int {
     beats.values.reduce(0) { sum, beats in
       let times = beats.filter { $0 < end } + [end]
       return sum + zip(times, times.dropFirst()).count { $1 > watch.start && $1 - $0 > timeout }

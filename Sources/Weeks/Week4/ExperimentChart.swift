@@ -8,7 +8,8 @@ import Workloads
 enum ExperimentChart {
   static func plan(_ judge: ExperimentJudge) -> ChartPlan {
     ChartPlan("how the correct builds behave during your experiments") { runner in
-      runner.observe("4E.chart", program: "experiments", workload: { ExperimentClient($0) }) { trial, client in
+      runner.observe("4E.chart", program: "experiments", workload: { ExperimentClient($0) }) {
+        trial, client in
         let experiments = try judge.experiments(in: client.ask(judge.request))
         return Chart(
           title: "4E Chaos experiments",

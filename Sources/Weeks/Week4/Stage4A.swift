@@ -61,10 +61,14 @@ extension Stage {
     "4A.share", "a failure rate opens the breaker; slow calls are failures", points: 2,
     bound: "follow the configured thresholds and timeouts", program: "breaker", clusterSizes: [1]
   ) { trial in
-    CallerClients(trial, trial.isComposed ? BreakerSettings(Swarm(trial), isShare: true) : settings(isShare: true, trial))
+    CallerClients(
+      trial, trial.isComposed ? BreakerSettings(Swarm(trial), isShare: true) : settings(isShare: true, trial))
   } script: { trial, clients in
     trial.cancelHandOver()
-    clients.load = trial.isComposed ? .init(Swarm(trial), for: clients.settings) : .init(failsPercent: (sick: 60, well: 15), slowPercent: 15, burst: 1...6)
+    clients.load =
+      trial.isComposed
+      ? .init(Swarm(trial), for: clients.settings)
+      : .init(failsPercent: (sick: 60, well: 15), slowPercent: 15, burst: 1...6)
     try clients.work(rounds: trial.isComposed ? 120 : 100)
   } epilogue: { trial, clients in
     if !trial.isComposed { try clients.checker.requireOpenings() }

@@ -87,7 +87,7 @@ extension Stage {
     }
     try clients.settle(milliseconds: 5_000)
     try trial.always {
-try clients.checker.requireRetries(of: attainable.filter(allowance.covers), at: clients.directRoute[0])
+      try clients.checker.requireRetries(of: attainable.filter(allowance.covers), at: clients.directRoute[0])
     }
   }.composed()
 
@@ -98,7 +98,8 @@ try clients.checker.requireRetries(of: attainable.filter(allowance.covers), at: 
   ) { trial in
     if trial.isComposed { return ProxyClients(trial, ProxyClients.backoffSettings(trial)) }
     let settings = ProxySettings(
-      backoffMilliseconds: 2_000, longestBackoffMilliseconds: 3_000, retryReserve: 400, permits: 15, places: 50)
+      backoffMilliseconds: 2_000, longestBackoffMilliseconds: 3_000, retryReserve: 400, permits: 15,
+      places: 50)
     let clients = ProxyClients(trial, settings)
     clients.settingsByProxy[ProxyClients.back]?.backoffMilliseconds = shortBackoff / 2
     clients.settingsByProxy[ProxyClients.back]?.longestBackoffMilliseconds = shortBackoff
@@ -112,7 +113,7 @@ try clients.checker.requireRetries(of: attainable.filter(allowance.covers), at: 
         manners: [(.fails, milliseconds: 0), (.fails, milliseconds: 0), (.answers, milliseconds: 0)])
     }
     try clients.settle(milliseconds: 20_000)
-try clients.checker.requireSpreadRetries(of: names)
+    try clients.checker.requireSpreadRetries(of: names)
     try failUntilLongestBackoff(clients)
     // A wait that is doubled as often as this fits no number: the longest wait is all there is to it.
     let (failures, limit) = (70, 15_000)
@@ -121,19 +122,19 @@ try clients.checker.requireSpreadRetries(of: names)
       manners: Array(repeating: (Manner.Outcome.fails, milliseconds: 0), count: failures)
         + [(.answers, milliseconds: 0)])
     try clients.settle(milliseconds: limit)
-try clients.checker.requireAnswer(to: name, afterFailures: failures, withinMilliseconds: limit, longestBackoff: shortBackoff)
+    try clients.checker.requireAnswer(
+      to: name, afterFailures: failures, withinMilliseconds: limit, longestBackoff: shortBackoff)
   }.composed(oneIn: 3)
 
   /// Later retries are spread out too, although their backoff no longer grows.
-  private static func failUntilLongestBackoff(_ clients: ProxyClients) throws
-  {
+  private static func failUntilLongestBackoff(_ clients: ProxyClients) throws {
     let failures = 5
     let manners = Array(repeating: (Manner.Outcome.fails, milliseconds: 0), count: failures)
     for _ in 0..<50 {
       clients.ask(0, through: direct, within: 60_000, manners: manners + [(.answers, milliseconds: 0)])
     }
     try clients.settle(milliseconds: 20_000)
-try clients.checker.requireSpreadWaits(beforeRetries: 2...failures)
+    try clients.checker.requireSpreadWaits(beforeRetries: 2...failures)
   }
 
   private static let budget = Scenario(
@@ -163,7 +164,7 @@ try clients.checker.requireSpreadWaits(beforeRetries: 2...failures)
       }
       try clients.settle(milliseconds: 2_000)
       let attempts = clients.checker.rules.attempts - before
-try clients.checker.requireNoAmplification(attempts: attempts, during: outage)
+      try clients.checker.requireNoAmplification(attempts: attempts, during: outage)
       let retried = clients.checker.rules.arrivals(of: failing, attempt: 2).count
       if retried > 0, retried < clients.checker.rules.arrivals(of: failing, attempt: 1).count {
         trial.reachSituation()
@@ -174,7 +175,7 @@ try clients.checker.requireNoAmplification(attempts: attempts, during: outage)
         return clients.ask(0, through: chain, within: 2_000)
       }
       try clients.settle(milliseconds: 2_000)
-try clients.checker.requireAnswersAfterRecovery(to: names)
+      try clients.checker.requireAnswersAfterRecovery(to: names)
     }
   }.reaching("the retry budget runs out during an outage").composed(oneIn: 8)
 
@@ -206,8 +207,10 @@ try clients.checker.requireAnswersAfterRecovery(to: names)
         try trial.always {
           let well = clients.ask(1 - sick, through: direct, within: 1_000)
           try trial.advance(milliseconds: 60)
-          if calls.contains(where: { clients.checker.rules.ending(of: $0) == .overloaded }) { trial.reachSituation() }
-try clients.checker.requireIsolation(of: well, from: sick, at: direct[0])
+          if calls.contains(where: { clients.checker.rules.ending(of: $0) == .overloaded }) {
+            trial.reachSituation()
+          }
+          try clients.checker.requireIsolation(of: well, from: sick, at: direct[0])
         }
         try trial.offerHandOver()
       }

@@ -13,7 +13,8 @@ extension Stage {
 
   private static let page = Scenario(
     "4C.page", "all services are healthy, with varying latency", points: 2,
-    bound: "a page takes no longer than its slowest part", program: "gateway", clusterSizes: [1], recovers: false,
+    bound: "a page takes no longer than its slowest part", program: "gateway", clusterSizes: [1],
+    recovers: false,
     workload: { GatewayClients($0) }
   ) { trial, clients in
     trial.cancelHandOver()
@@ -31,7 +32,7 @@ extension Stage {
       let requests = users.map { clients.ask(for: $0) }
       try clients.settle()
       try trial.always {
-try clients.checker.requireParallelFetches(for: requests, serviceMilliseconds: times)
+        try clients.checker.requireParallelFetches(for: requests, serviceMilliseconds: times)
       }
     }
   }.composed()
@@ -100,7 +101,7 @@ try clients.checker.requireParallelFetches(for: requests, serviceMilliseconds: t
       return clients.ask(for: user)
     }
     try clients.settle()
-try clients.checker.requireCompletePage(among: requests)
+    try clients.checker.requireCompletePage(among: requests)
   }
 
   private static let kept = Scenario(
@@ -173,7 +174,7 @@ try clients.checker.requireCompletePage(among: requests)
         }
         let request = clients.ask(for: 2)
         try clients.settle()
-try clients.checker.requireFreshAgain(request)
+        try clients.checker.requireFreshAgain(request)
       }
     }
     try trial.always { try requireFewRequestsDuringOutage(clients) }

@@ -77,7 +77,8 @@ extension Stage {
       if trial.isExtended { trial.planCrashBeforeLastWrite(of: trial.choices.next(in: trial.nodes)) }
       for _ in 0..<trial.choices.next(in: 1...2) {
         trial.planCrash(
-of:           trial.choices.next(in: trial.nodes), at: trial.choices.element(of: [.persisted, .sent, .replied]),
+          of: trial.choices.next(in: trial.nodes),
+          at: trial.choices.element(of: [.persisted, .sent, .replied]),
           occurrence: trial.choices.next(in: 1...12))
       }
       try clients.work(milliseconds: trial.choices.next(in: 100...700))
@@ -114,7 +115,7 @@ of:           trial.choices.next(in: trial.nodes), at: trial.choices.element(of:
     }
     for _ in 0..<(waitsAMinute ? 1 : 2) {
       trial.planCrash(
-of:         trial.choices.next(in: trial.nodes), at: .replied, occurrence: trial.choices.next(in: 1...5))
+        of: trial.choices.next(in: trial.nodes), at: .replied, occurrence: trial.choices.next(in: 1...5))
       // Somebody may hear of a decision only when the one who made it has begun anew.
       let away = trial.choices.next(in: trial.nodes)
       if trial.choices.chance(partsPerMillion: 500_000) { trial.isolate([away]) }
@@ -129,12 +130,14 @@ of:         trial.choices.next(in: trial.nodes), at: .replied, occurrence: trial
 
   private static let snapshot = Scenario(
     "4D.snapshot", "reads and appends under faults: snapshot isolation", points: 3,
-    bound: settleBound, program: "bank", clusterSizes: [BankBounds.nodes], workload: { BankClients($0, level: .snapshotIsolation) }, script: transact
+    bound: settleBound, program: "bank", clusterSizes: [BankBounds.nodes],
+    workload: { BankClients($0, level: .snapshotIsolation) }, script: transact
   ).composed()
 
   private static let serial = Scenario(
     "4D.serial", "reads and appends under faults: serializability", points: 3, bound: settleBound,
-    program: "bank", clusterSizes: [BankBounds.nodes], workload: { BankClients($0, level: .serializable) }, script: transact
+    program: "bank", clusterSizes: [BankBounds.nodes], workload: { BankClients($0, level: .serializable) },
+    script: transact
   ).composed(oneIn: 2)
 
   private static func transact(_ trial: Trial, _ clients: BankClients) throws {
@@ -151,7 +154,7 @@ of:         trial.choices.next(in: trial.nodes), at: .replied, occurrence: trial
       try clients.work(milliseconds: 500)
       trial.setAllLinks(LinkProfile())
       trial.planCrash(
-of:         trial.choices.next(in: trial.nodes), at: .persisted, occurrence: trial.choices.next(in: 1...12))
+        of: trial.choices.next(in: trial.nodes), at: .persisted, occurrence: trial.choices.next(in: 1...12))
       try clients.work(milliseconds: 500)
       try trial.endCrashes()
     }

@@ -77,7 +77,7 @@ extension Stage {
         trial.jumpWallClock(of: HealingClients.supervisor)
         try trial.advance(milliseconds: 10_000)
       }
-try clients.checker.requireAccuracy(after: node, since: start)
+      try clients.checker.requireAccuracy(after: node, since: start)
     }
   }
 
@@ -94,7 +94,8 @@ try clients.checker.requireAccuracy(after: node, since: start)
 
   private static let failover = Scenario(
     "4F.failover", "the primary crashes and another instance takes over", points: 2, bound: failoverBound,
-    seeds: 50, program: "supervisor", clusterSizes: [1], recovers: false, workload: { HealingClients($0, startsUnevenly: $0.isComposed) }
+    seeds: 50, program: "supervisor", clusterSizes: [1], recovers: false,
+    workload: { HealingClients($0, startsUnevenly: $0.isComposed) }
   ) { trial, clients in
     if trial.isComposed {
       for _ in 0..<3 { try clients.failOver() }

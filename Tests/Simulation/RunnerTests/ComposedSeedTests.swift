@@ -33,7 +33,9 @@ struct ComposedSeedTests {
     let trial = Trial.ofToys(seed: seed)
     nonisolated(unsafe) let (driver, script) = (Driver(trial), script)
     driver.onTakeOver = { try takeOver(trial) }
-    var scenario = Scenario("0.any", "", points: 0, program: "toy", clusterSizes: [3], workload: { _ in driver }, script: { try script($0, $1) })
+    var scenario = Scenario(
+      "0.any", "", points: 0, program: "toy", clusterSizes: [3], workload: { _ in driver },
+      script: { try script($0, $1) })
     if hasSituation { scenario = scenario.reaching("a node is down") }
     try scenario.composed().run(trial)
     return driver

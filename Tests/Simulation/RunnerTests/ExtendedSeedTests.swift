@@ -46,7 +46,7 @@ struct ExtendedSeedTests {
     for seed in base..<base + 40 {
       let trial = Trial.ofToys(seed: seed)
       trial.observe(.everything) { event in
- if case .setLink(_, _, let link) = event.faultCommand {
+        if case .setLink(_, _, let link) = event.faultCommand {
           delays.insert(link.delayMicroseconds.lowerBound / 1_000)
         }
       }

@@ -41,7 +41,9 @@ extension Scenario {
   private static let outagePeriod: Int = 16
 
   init(_ declared: ExerciseManifest.Scenario, of manifest: ExerciseManifest, pool: CheckPool) {
-    let phases = ScenarioPhases<ExerciseRun>(faultRounds: declared.skipsRounds == true ? 0 : declared.plan.rounds) { _, run in
+    let phases = ScenarioPhases<ExerciseRun>(
+      faultRounds: declared.skipsRounds == true ? 0 : declared.plan.rounds
+    ) { _, run in
       try run.runScripts()
     }
     self.init(

@@ -75,7 +75,9 @@ final class ProjectClients: Checker {
   /// Throws `NotExercised` if the run has shown nothing.
   func requireActivity() throws {
     guard plan.clients > 0 else { return }
-    guard !trial.answeredRequests.isEmpty else { throw NotExercised("No request got a reply, so nothing was tested.") }
+    guard !trial.answeredRequests.isEmpty else {
+      throw NotExercised("No request got a reply, so nothing was tested.")
+    }
     guard model == nil || hasCheckedRead else {
       throw NotExercised(
         "The history has no read that is `ok`, so its check tested nothing. Does your function return an entry for reads?"
@@ -131,8 +133,12 @@ final class ProjectClients: Checker {
   /// Whether a client gave up on a write and sent an equal one, in a scenario that does not say that this is a retry. Two
   /// successful replies may then stand for one effect or for two, so the late one proves nothing.
   private func mayBeRetriedWrite(_ sent: Sent, _ entry: ProjectHistoryEntry) -> Bool {
-    guard !mergesRetries, sent.details.abandonedMicroseconds != nil, !Self.isRead(entry.steps) else { return false }
-    return requests.contains { $0 !== sent && $0.client == sent.client && $0.details.body == sent.details.body }
+    guard !mergesRetries, sent.details.abandonedMicroseconds != nil, !Self.isRead(entry.steps) else {
+      return false
+    }
+    return requests.contains {
+      $0 !== sent && $0.client == sent.client && $0.details.body == sent.details.body
+    }
   }
 
   private func wait(_ milliseconds: Int) throws {
@@ -175,7 +181,9 @@ final class ProjectClients: Checker {
     let isAnswered = try trial.advance(until: { request.isAnswered }, withinMilliseconds: limit)
     if isAnswered { trial.endWait(since: start, of: limit) }
     if let requirement {
-      try require(isAnswered, requirement, "n\(request.node) must answer within \(limit) ms, but it did not.", in: request)
+      try require(
+        isAnswered, requirement, "n\(request.node) must answer within \(limit) ms, but it did not.",
+        in: request)
     }
     try wait(1)
   }

@@ -68,19 +68,21 @@ extension RunPicture {
     var handlers: [Int?] = []
     var latest: [Int: Int] = [:]
     var count = 0
-    try read(trace, limit: facts.recordCount ?? .max, each: { event in
-      let record = event.record
-      guard record.isPictured else { return }
-      if let node = record.handlingNode, !facts.isGiven(node) {
-        count += 1
-        latest[node] = count
-        handlers.append(count)
-      } else if case .continued(let node) = record {
-        handlers.append(latest[node])
-      } else {
-        handlers.append(nil)
-      }
-    })
+    try read(
+      trace, limit: facts.recordCount ?? .max,
+      each: { event in
+        let record = event.record
+        guard record.isPictured else { return }
+        if let node = record.handlingNode, !facts.isGiven(node) {
+          count += 1
+          latest[node] = count
+          handlers.append(count)
+        } else if case .continued(let node) = record {
+          handlers.append(latest[node])
+        } else {
+          handlers.append(nil)
+        }
+      })
     let shown = Array(handlers.suffix(maxEvents))
     return number > 0 && number <= shown.count ? shown[number - 1] : nil
   }

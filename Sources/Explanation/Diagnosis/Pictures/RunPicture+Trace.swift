@@ -56,7 +56,8 @@ extension RunPicture {
   /// Reads so many records and those that tell what the last handler did: a property breaks with what a node shows, which
   /// stands before the handler's effects.
   static func read(
-    _ trace: [UInt8], limit: Int, transform: (TraceRecord) -> TraceRecord = { $0 }, each body: (TraceEvent) -> Void
+    _ trace: [UInt8], limit: Int, transform: (TraceRecord) -> TraceRecord = { $0 },
+    each body: (TraceEvent) -> Void
   ) throws {
     var records = 0
     var hasEnded = false

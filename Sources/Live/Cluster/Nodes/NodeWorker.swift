@@ -167,7 +167,8 @@ struct NodeWorker: ~Copyable {
     let now = Clock.uptimeMicroseconds
     var writer = WireWriter()
     event.write(
-      uptimeMicroseconds: now, wallMicroseconds: Clock.wallMicroseconds, randomSeed: .random(in: .min ... .max),
+      uptimeMicroseconds: now, wallMicroseconds: Clock.wallMicroseconds,
+      randomSeed: .random(in: .min ... .max),
       to: &writer)
     try process.send(writer.bytes)
     var messages: [EncodedMessage] = []

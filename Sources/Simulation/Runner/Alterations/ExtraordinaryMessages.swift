@@ -10,7 +10,9 @@ package enum ExtraordinaryMessages {
     var maxDelay = LinkProfile().delayMicroseconds.upperBound
     try? EventReader.read(trace) { event, _ in
       cuts.see(event)
-      if case .control(.setNetwork(let network)) = event.faultCommand { maxDelay = network.maxDelayMicroseconds }
+      if case .control(.setNetwork(let network)) = event.faultCommand {
+        maxDelay = network.maxDelayMicroseconds
+      }
       switch event.kind {
       case .sent(let message, _):
         sendTimes[message.id] = event.microseconds

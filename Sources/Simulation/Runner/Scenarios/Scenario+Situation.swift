@@ -16,7 +16,9 @@ extension Trial {
   public func reachSituation() { handOverState.hasReachedSituation = true }
 
   /// Records the situation at the first event from now on that satisfies a condition.
-  public func reachSituation(seeing detail: TraceDetail = .outcomes, when condition: @escaping (TraceEvent) -> Bool) {
+  public func reachSituation(
+    seeing detail: TraceDetail = .outcomes, when condition: @escaping (TraceEvent) -> Bool
+  ) {
     observe(detail) { [unowned self] event in
       if !hasReachedSituation, condition(event) { reachSituation() }
     }

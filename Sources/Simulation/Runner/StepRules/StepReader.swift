@@ -43,7 +43,10 @@ struct StepReader {
       begin(.start, at: event)
     case .delivered:
       // A student's process may have written a trace in which a message arrives that was never sent.
-      guard let input = event.message.flatMap({ sends[$0.id] }) else { return nodes[node].step = nil }
+      guard let input = event.message.flatMap({ sends[$0.id] }) else {
+        nodes[node].step = nil
+        return
+      }
       begin(input, at: event)
     case .timerFired(_, let timer):
       nodes[node].timers.remove(timer)
@@ -68,7 +71,9 @@ struct StepReader {
     let node = event.node
     switch event.record {
     case .sent(let receiver, _, _):
-      if let message = event.message { sends[message.id] = .message(step: step, effect: steps[step].effects.count) }
+      if let message = event.message {
+        sends[message.id] = .message(step: step, effect: steps[step].effects.count)
+      }
       steps[step].effects.append(.send(to: receiver, body: messageBody))
     case .timerSet(let timer, _):
       nodes[node].timers.insert(timer)

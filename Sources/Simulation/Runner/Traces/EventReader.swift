@@ -44,10 +44,12 @@ public struct EventReader {
       node = beginHandler(on: handling)
     case .delivered(let receiver, let sender, let description, let number):
       node = beginHandler(on: receiver)
-      message = TraceMessage(id: LinkMessage(from: sender, to: receiver, number: number), description: description)
+      message = TraceMessage(
+        id: LinkMessage(from: sender, to: receiver, number: number), description: description)
     case .lost(let receiver, let sender, let description, let number):
       node = receiver
-      message = TraceMessage(id: LinkMessage(from: sender, to: receiver, number: number), description: description)
+      message = TraceMessage(
+        id: LinkMessage(from: sender, to: receiver, number: number), description: description)
     case .continued(let handling):
       currentNode = handling
       node = handling
@@ -72,7 +74,9 @@ public struct EventReader {
   }
 
   private mutating func nextMessage(to receiver: Int) -> LinkMessage {
-    if sendCounts[currentNode].isEmpty { sendCounts[currentNode] = Array(repeating: 0, count: Self.maxNode + 1) }
+    if sendCounts[currentNode].isEmpty {
+      sendCounts[currentNode] = Array(repeating: 0, count: Self.maxNode + 1)
+    }
     sendCounts[currentNode][receiver] += 1
     return LinkMessage(from: currentNode, to: receiver, number: sendCounts[currentNode][receiver])
   }

@@ -88,7 +88,8 @@ public struct TraceEvent: Sendable {
     case .output(_, let body): .output(body)
     case .status(_, let fields): .status(fields)
     case .log(_, let first, let marks): .log(first: first, marks: marks)
-    case .replied, .timerCancelled, .paused, .resumed, .faultChanged, .continued, .diskWeighed, .source: .other
+    case .replied, .timerCancelled, .paused, .resumed, .faultChanged, .continued, .diskWeighed, .source:
+      .other
     }
   }
 }

@@ -20,7 +20,8 @@ extension Checker {
   ) throws(Violation) {
     if condition { return }
     throw violation(
-      requirement(), seen(), expected: expected(), about: subjects(), at: nodes(), in: request, witnesses: witnesses())
+      requirement(), seen(), expected: expected(), about: subjects(), at: nodes(), in: request,
+      witnesses: witnesses())
   }
 
   /// A violation of a requirement.
@@ -49,9 +50,13 @@ extension Checker {
   ///   - nodes: Replace its nodes. With nil, it keeps its own, or else gets `defaultNodes`.
   ///   - request: Becomes its witness, if it has none.
   ///   - checks: The checks to run.
-  package func blaming(_ nodes: [Int]? = nil, in request: SentRequest? = nil, _ checks: () throws -> Void) throws {
+  package func blaming(_ nodes: [Int]? = nil, in request: SentRequest? = nil, _ checks: () throws -> Void)
+    throws
+  {
     do { try checks() } catch var violation as Violation {
-      if nodes != nil || violation.nodes.isEmpty { violation.nodes = (nodes ?? defaultNodes).map { NodeID($0) } }
+      if nodes != nil || violation.nodes.isEmpty {
+        violation.nodes = (nodes ?? defaultNodes).map { NodeID($0) }
+      }
       if let request, violation.witnesses.isEmpty { violation.witnesses = [request.witness] }
       throw violation
     }

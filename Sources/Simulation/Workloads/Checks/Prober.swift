@@ -20,7 +20,9 @@ package struct Prober: Checker {
   /// Sends a request, and waits for its reply.
   ///
   /// Until `deadline`, such as the end of a recovery period, the node may take longer than usual.
-  package func ask<Reply: WireValue>(_ body: some WireValue, at node: Int, untilMilliseconds deadline: Int = 0) throws -> Reply {
+  package func ask<Reply: WireValue>(
+    _ body: some WireValue, at node: Int, untilMilliseconds deadline: Int = 0
+  ) throws -> Reply {
     let limit = max(timeoutMilliseconds, deadline - trial.nowMilliseconds)
     return try reply(to: trial.send(body, to: node, client: client), withinMilliseconds: limit)
   }
@@ -31,10 +33,14 @@ package struct Prober: Checker {
     return try requests.map { try reply(to: $0, withinMilliseconds: timeoutMilliseconds) }
   }
 
-  private func reply<Reply: WireValue>(to request: SentRequest, withinMilliseconds limit: Int) throws -> Reply {
-    if let reply: Reply = try request.awaitReply(withinMilliseconds: limit, stepMilliseconds: 1) { return reply }
+  private func reply<Reply: WireValue>(to request: SentRequest, withinMilliseconds limit: Int) throws -> Reply
+  {
+    if let reply: Reply = try request.awaitReply(withinMilliseconds: limit, stepMilliseconds: 1) {
+      return reply
+    }
     throw violation(
-      requirement, "n\(request.node) must answer within \(limit) ms when there are no faults, but it did not.",
+      requirement,
+      "n\(request.node) must answer within \(limit) ms when there are no faults, but it did not.",
       at: [request.node])
   }
 }

@@ -70,7 +70,9 @@ package final class ClientPool<Details> {
   package func operation(of client: Int) -> ClientOperation<Details>? { current[client] }
 
   /// Whether a client has rested, and waits for nothing.
-  package func isReady(_ client: Int) -> Bool { current[client] == nil && trial.nowMilliseconds >= restsUntil[client] }
+  package func isReady(_ client: Int) -> Bool {
+    current[client] == nil && trial.nowMilliseconds >= restsUntil[client]
+  }
 
   /// Keeps a client from starting an operation for a random time.
   package func rest(_ client: Int, milliseconds: ClosedRange<Int>) {
@@ -83,14 +85,17 @@ package final class ClientPool<Details> {
   ///
   /// - Parameter number: The client's number in the trace, if that is not its index plus one.
   package func open(_ details: Details, by client: Int?, number: Int? = nil) -> ClientOperation<Details> {
-    let operation = ClientOperation(details, client: client, clientNumber: number ?? (client ?? current.count) + 1)
+    let operation = ClientOperation(
+      details, client: client, clientNumber: number ?? (client ?? current.count) + 1)
     add(operation)
     return operation
   }
 
   /// Opens an operation, and makes its first attempt.
   @discardableResult
-  package func begin(_ details: Details, sending body: some WireValue, to node: Int, by client: Int?) -> ClientOperation<Details> {
+  package func begin(_ details: Details, sending body: some WireValue, to node: Int, by client: Int?)
+    -> ClientOperation<Details>
+  {
     let operation = open(details, by: client)
     send(body, to: node, for: operation)
     return operation
@@ -100,14 +105,20 @@ package final class ClientPool<Details> {
   ///
   /// Shrinking cannot remove an attempt: guard the whole operation with `takesRequest(about:)`.
   @discardableResult
-  package func send(_ body: some WireValue, to node: Int, for operation: ClientOperation<Details>, afterMicroseconds delay: Int = 1) -> SentRequest {
+  package func send(
+    _ body: some WireValue, to node: Int, for operation: ClientOperation<Details>,
+    afterMicroseconds delay: Int = 1
+  ) -> SentRequest {
     send(encoded: body.wireBytes, to: node, for: operation, afterMicroseconds: delay)
   }
 
   /// The same for a request whose type `lab` does not know.
   @discardableResult
-  package func send(encoded body: [UInt8], to node: Int, for operation: ClientOperation<Details>, afterMicroseconds delay: Int) -> SentRequest {
-    let request = trial.send(encoded: body, to: node, client: operation.clientNumber, afterMicroseconds: delay)
+  package func send(
+    encoded body: [UInt8], to node: Int, for operation: ClientOperation<Details>, afterMicroseconds delay: Int
+  ) -> SentRequest {
+    let request = trial.send(
+      encoded: body, to: node, client: operation.clientNumber, afterMicroseconds: delay)
     operation.attempts.append(request)
     unreported[request.number] = Attempt(operation: operation, request: request)
     return request
@@ -157,12 +168,15 @@ package final class ClientPool<Details> {
   func takeEvents() -> [Event] {
     let replies = takeReplies()
     var events = replies.map(Event.replied)
-    for operation in openOperations where !replies.contains(where: { $0.operation === operation && awaits($0) }) {
+    for operation in openOperations
+    where !replies.contains(where: { $0.operation === operation && awaits($0) }) {
       guard let latest = operation.awaitedAttempts.last, !latest.isInterrupted else {
         events.append(.interrupted(operation))
         continue
       }
-      if let timeoutMilliseconds, trial.nowMicroseconds - latest.callMicroseconds > timeoutMilliseconds * 1_000 {
+      if let timeoutMilliseconds,
+        trial.nowMicroseconds - latest.callMicroseconds > timeoutMilliseconds * 1_000
+      {
         events.append(.overdue(Attempt(operation: operation, request: latest)))
       }
     }

@@ -47,7 +47,8 @@ extension ClientWorkload {
   package func idle(withinMilliseconds limit: Int) throws {
     let pool = pool
     try trial.idle(
-      for: pool.clients.lazy.map { (pool.restsUntil[$0], pool.operation(of: $0) != nil) }, withinMilliseconds: limit)
+      for: pool.clients.lazy.map { (pool.restsUntil[$0], pool.operation(of: $0) != nil) },
+      withinMilliseconds: limit)
   }
 
   package func step(until end: Int) throws {

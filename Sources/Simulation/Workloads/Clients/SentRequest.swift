@@ -53,8 +53,11 @@ package final class SentRequest {
   }
 
   /// Lets time pass until the reply has come, and returns it; nil if it does not come in time.
-  package func awaitReply<Reply: WireValue>(withinMilliseconds limit: Int, stepMilliseconds: Int = 10) throws -> Reply? {
-    _ = try trial.advance(until: { isAnswered }, withinMilliseconds: limit, stepMilliseconds: stepMilliseconds)
+  package func awaitReply<Reply: WireValue>(withinMilliseconds limit: Int, stepMilliseconds: Int = 10) throws
+    -> Reply?
+  {
+    _ = try trial.advance(
+      until: { isAnswered }, withinMilliseconds: limit, stepMilliseconds: stepMilliseconds)
     return try reply()
   }
 }
@@ -68,12 +71,15 @@ extension Trial {
   /// - Parameter isStep: Whether shrinking may remove it.
   @discardableResult
   package func send(
-    _ body: some WireValue, to node: Int, client: Int = 1, afterMicroseconds delay: Int = 0, isStep: Bool = false
+    _ body: some WireValue, to node: Int, client: Int = 1, afterMicroseconds delay: Int = 0,
+    isStep: Bool = false
   ) -> SentRequest {
     send(encoded: body.wireBytes, to: node, client: client, afterMicroseconds: delay, isStep: isStep)
   }
 
-  func send(encoded body: [UInt8], to node: Int, client: Int, afterMicroseconds delay: Int, isStep: Bool = false) -> SentRequest {
+  func send(
+    encoded body: [UInt8], to node: Int, client: Int, afterMicroseconds delay: Int, isStep: Bool = false
+  ) -> SentRequest {
     let number = request(encoded: body, to: node, client: client, afterMicroseconds: delay, isStep: isStep)
     return SentRequest(number: number, client: client, node: node, delay: delay, in: self)
   }

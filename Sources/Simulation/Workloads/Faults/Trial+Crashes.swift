@@ -18,7 +18,9 @@ extension Trial {
   }
 
   /// Crashes a node at one of its next events of a random kind.
-  package func planCrash(of node: Int, withinNext count: Int, of events: [Watch.Event] = [.persisted, .sent, .replied]) {
+  package func planCrash(
+    of node: Int, withinNext count: Int, of events: [Watch.Event] = [.persisted, .sent, .replied]
+  ) {
     planCrash(of: node, at: choices.element(of: events), occurrence: choices.next(in: 1...count))
   }
 
@@ -35,7 +37,8 @@ extension Trial {
   package func planCrashBeforeLastWrite(of node: Int, restarts: Bool = false) -> Int {
     planned(
       watch(Watch(.persisted, on: node, maximumHits: 50)) { [unowned self] hit, _ in
-        guard let write = hit.effects.lastIndex(where: \.isWrite), hit.effects[..<write].contains(where: \.outlivesNode)
+        guard let write = hit.effects.lastIndex(where: \.isWrite),
+          hit.effects[..<write].contains(where: \.outlivesNode)
         else { return }
         applyFirst(write)
         crash(node)
@@ -63,7 +66,9 @@ extension Trial {
   }
 
   /// A crash that only its caller cancels.
-  func crash(on trigger: Watch, after counts: @escaping EffectCounts = { hit, _ in 0...hit.effects.count }) -> Int {
+  func crash(on trigger: Watch, after counts: @escaping EffectCounts = { hit, _ in 0...hit.effects.count })
+    -> Int
+  {
     watch(trigger) { [unowned self] hit, effect in
       applyFirst(choices.next(in: counts(hit, effect)))
       crash(hit.node)

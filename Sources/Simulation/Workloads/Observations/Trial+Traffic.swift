@@ -19,7 +19,8 @@ extension Trial {
     func see(_ event: TraceEvent) {
       guard case .weighed(let message, let bytes) = event.kind else { return }
       messages.append(
-        WeighedMessage(sender: message.from, receiver: message.to, microseconds: event.microseconds, bytes: bytes))
+        WeighedMessage(
+          sender: message.from, receiver: message.to, microseconds: event.microseconds, bytes: bytes))
     }
     weighMessages()
     defer { command(.weighMessages(false)) }

@@ -69,7 +69,8 @@ extension Workload {
 
   /// Lets the clients work for a time, which shrinking may shorten, or until one of some nodes is down.
   package func work(milliseconds: Int, untilCrashOf nodes: [Int] = []) throws {
-    try trial.driveClients(milliseconds: milliseconds, while: { nodes.allSatisfy { trial.isUp[$0] } }, step: step)
+    try trial.driveClients(
+      milliseconds: milliseconds, while: { nodes.allSatisfy { trial.isUp[$0] } }, step: step)
   }
 
   /// Lets the clients work until a condition holds, and returns false if it does not within the time.

@@ -43,7 +43,9 @@ final class BroadcastRun: Workload {
 
   private func observe(_ event: TraceEvent) throws {
     try rules.observe(event)
-    if let origin = rules.delivered.last?.what.id.origin, nodes.faulty.contains(origin) { trial.reachSituation() }
+    if let origin = rules.delivered.last?.what.id.origin, nodes.faulty.contains(origin) {
+      trial.reachSituation()
+    }
   }
 
   private func start(_ index: Int, lies: [BroadcastLie]) throws {

@@ -41,7 +41,8 @@ struct BroadcastRules: Hashable, Sendable {
       guard let node = correct.first(where: { !hasDelivered($0, id) }) else { continue }
       throw Violation(
         .totality,
-        seen: "n\(delivery.node) delivered \(id), but \(node) has not delivered it after \(ByzantineBounds.deliverySeconds) s.",
+        seen:
+          "n\(delivery.node) delivered \(id), but \(node) has not delivered it after \(ByzantineBounds.deliverySeconds) s.",
         subjects: [Subject(.request, id)], at: [node, NodeID(delivery.node)])
     }
   }

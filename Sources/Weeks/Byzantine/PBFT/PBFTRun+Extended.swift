@@ -31,15 +31,16 @@ extension PBFTRun {
       trial, .viewChange, faulty: faulty, tricks: isBusy ? [] : tricks,
       workload: isBusy ? .steady(trial) : .spread(trial, maxPauseMilliseconds: maxIdleMilliseconds))
     run.script = { run in
-    if isBusy {
-      // Both are delays of a fast network. A client's next request arrives while the other client's still waits.
-      let links = trial.nodes.flatMap { from in trial.nodes.filter { $0 != from }.map { (from: from, to: $0) }
+      if isBusy {
+        // Both are delays of a fast network. A client's next request arrives while the other client's still waits.
+        let links = trial.nodes.flatMap { from in
+          trial.nodes.filter { $0 != from }.map { (from: from, to: $0) }
+        }
+        trial.delay(links.filter { max($0.from, $0.to) <= trial.firstMembers }, milliseconds: 10)
+        trial.delay(links.filter { max($0.from, $0.to) > trial.firstMembers }, milliseconds: 1)
       }
-      trial.delay(links.filter { max($0.from, $0.to) <= trial.firstMembers }, milliseconds: 10)
-      trial.delay(links.filter { max($0.from, $0.to) > trial.firstMembers }, milliseconds: 1)
-    }
-    trial.note(situation: isBusy ? "steady-load" : "idle-clients")
-    try run.serve(milliseconds: isBusy ? faultMilliseconds : maxIdleMilliseconds)
+      trial.note(situation: isBusy ? "steady-load" : "idle-clients")
+      try run.serve(milliseconds: isBusy ? faultMilliseconds : maxIdleMilliseconds)
     }
     return run
   }

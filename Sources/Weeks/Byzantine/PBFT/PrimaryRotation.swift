@@ -13,7 +13,8 @@ struct PrimaryRotation {
 
   /// A run with this script.
   static func run(_ trial: Trial) -> PBFTRun {
-    let run = PBFTRun(trial, .viewChange, faulty: [clusterSize], tricks: [], workload: .singleRequest, handsOver: true)
+    let run = PBFTRun(
+      trial, .viewChange, faulty: [clusterSize], tricks: [], workload: .singleRequest, handsOver: true)
     run.isNetworkFast = false
     run.situation = .primaryProposesAgain
     run.script = { try PrimaryRotation(trial: trial, run: $0).play() }

@@ -33,7 +33,9 @@ final class CafeChecker: RunChecker {
   }
 
   private func reply(to request: SentRequest, asking body: CafeRequest) throws -> CafeReply {
-    if let reply: CafeReply = try request.awaitReply(withinMilliseconds: 1_000 * Self.progressSeconds) { return reply }
+    if let reply: CafeReply = try request.awaitReply(withinMilliseconds: 1_000 * Self.progressSeconds) {
+      return reply
+    }
     throw violation(
       request.node == CafeRun.server ? .ordersListed : .everyRequestAnswered,
       "n\(request.node) has not replied to \"\(body.text)\" after \(Self.progressSeconds) s without faults.",

@@ -11,7 +11,9 @@ struct CafeRules: Hashable, Sendable {
 
   /// Checks the number of orders that the server reports.
   func check(_ event: TraceEvent) throws(Violation) {
-    guard event.node == CafeRun.server, case .status(let fields) = event.kind, fields[0] > items.count else { return }
+    guard event.node == CafeRun.server, case .status(let fields) = event.kind, fields[0] > items.count else {
+      return
+    }
     throw Violation(
       .processedOnce,
       seen: "n1 has processed \(fields[0]) orders, but the customer has placed only \(items.count).",

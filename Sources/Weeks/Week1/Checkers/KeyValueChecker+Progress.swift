@@ -14,7 +14,8 @@ extension KeyValueChecker {
       """
       Only \(completed) of \(count) operations completed within \(RaftBounds.progressSeconds) s \
       without faults. Nodes: \(describe(Array(trial.nodes)))
-      """, expected: oldest.map { "a result for \(history[$0].requestText)" }, about: oldest.map(subjects(of:)) ?? [],
+      """, expected: oldest.map { "a result for \(history[$0].requestText)" },
+      about: oldest.map(subjects(of:)) ?? [],
       at: raft.leaderFirst(trial.nodes), witnesses: oldest.map { [history[$0].witness] })
   }
 
@@ -24,7 +25,8 @@ extension KeyValueChecker {
       """
       After \(RaftBounds.progressSeconds) s without faults, \(describe(call.index)) has still not completed. \
       Nodes: \(describe(Array(trial.nodes)))
-      """, about: subjects(of: call.index), at: raft.leaderFirst(trial.nodes), witnesses: [history[call.index].witness])
+      """, about: subjects(of: call.index), at: raft.leaderFirst(trial.nodes),
+      witnesses: [history[call.index].witness])
   }
 
   /// A client gives up after some seconds, so a script of puts would otherwise pass without any of them completing.
@@ -67,12 +69,13 @@ extension KeyValueChecker {
         """
         n\(attempt.node) received \(describe(attempt.details.index)) \(waited) ms ago and \
         has not crashed, but never replied. If it cannot know the outcome, it must reply `.unknown`.
-        """, about: subjects(of: attempt.details.index), at: [attempt.node], witnesses: [attempt.request.arrival])
+        """, about: subjects(of: attempt.details.index), at: [attempt.node],
+        witnesses: [attempt.request.arrival])
     }
   }
 
-/// Waits until a leader without a majority has stepped down, and has replied to its clients.
-func requireStepDownAndReplies(of old: Int, handlingReplies handleReplies: () throws -> Void) throws {
+  /// Waits until a leader without a majority has stepped down, and has replied to its clients.
+  func requireStepDownAndReplies(of old: Int, handlingReplies handleReplies: () throws -> Void) throws {
     let limit = RaftBounds.stepDownMilliseconds
     let hasStopped = try trial.advance(
       until: {
@@ -82,8 +85,8 @@ func requireStepDownAndReplies(of old: Int, handlingReplies handleReplies: () th
     guard hasStopped else {
       let unanswered = Set(waitingAttempts(at: old).map(\.details.index)).sorted().map { history[$0] }
       throw violation(
-isLeader(old) ? .leaderWithoutMajorityStepsDown : .deposedLeaderReplies,
-isLeader(old)
+        isLeader(old) ? .leaderWithoutMajorityStepsDown : .deposedLeaderReplies,
+        isLeader(old)
           ? """
           n\(old) has not heard from a majority for \(limit) ms, but is still leader of term \(term(old)). \
           Requests still waiting for a reply: \(waitingAttempts(at: old).count).
@@ -91,9 +94,10 @@ isLeader(old)
           : """
           n\(old) has not heard from a majority for \(limit) ms. It stepped down, but did not reply to \
           \(list(unanswered.map(\.requestText))).
-          """, about: isLeader(old) ? [] : unanswered.prefix(1).map { Subject(.key, $0.input.key) }, at: [old], witnesses: unanswered.map(\.witness))
+          """, about: isLeader(old) ? [] : unanswered.prefix(1).map { Subject(.key, $0.input.key) },
+        at: [old], witnesses: unanswered.map(\.witness))
     }
-}
+  }
 
   /// The requests that a leader received and has not answered, although it has not crashed since.
   private var attemptsAtLeaders: [Attempt<KeyValueCall>] {

@@ -54,7 +54,8 @@ final class KeyValueChecker: ReplyChecker, RaftStatuses {
   /// Adds an operation to the history.
   func record(_ request: KeyValueRequest, at microseconds: Int) -> KeyValueCall {
     let index = history.count
-    history.append(Operation(id: index, client: Int(request.session), call: microseconds, input: request.operation.input))
+    history.append(
+      Operation(id: index, client: Int(request.session), call: microseconds, input: request.operation.input))
     commandIDs.append(request.command.id)
     return KeyValueCall(request: request, index: index)
   }
@@ -76,7 +77,9 @@ final class KeyValueChecker: ReplyChecker, RaftStatuses {
 
   func check(_ reply: KeyValueReply, to attempt: Attempt<KeyValueCall>) throws {
     answerMilliseconds[Copy(attempt)] = trial.nowMilliseconds
-    try trial.always { try attempt.isLate ? check(late: reply, to: attempt) : check(awaited: reply, to: attempt) }
+    try trial.always {
+      try attempt.isLate ? check(late: reply, to: attempt) : check(awaited: reply, to: attempt)
+    }
   }
 
   /// The pool has no timeout, because a node that is not the leader need not reply.
@@ -118,7 +121,8 @@ final class KeyValueChecker: ReplyChecker, RaftStatuses {
     if trial.nowMicroseconds - time < 1_000 {
       responders.append(
         KeyValueResponder(
-          operation: call.index, node: node, leaderTerm: isLeader(node) ? term(node) : nil, commitIndex: commitIndex(node),
+          operation: call.index, node: node, leaderTerm: isLeader(node) ? term(node) : nil,
+          commitIndex: commitIndex(node),
           restoredIndex: raft.restoredTo[node]))
     }
     let latency = time - history[call.index].call
@@ -135,7 +139,8 @@ final class KeyValueChecker: ReplyChecker, RaftStatuses {
     case .notLeader, .unknown, .stale: return
     case .value, .done, .swapped:
       try require(
-        attempt.details.isRead || history[index].output == nil || history[index].output == output, .retryGetsSameReply,
+        attempt.details.isRead || history[index].output == nil || history[index].output == output,
+        .retryGetsSameReply,
         """
         \(describe(index)) had already completed, but n\(attempt.node) replied \(reply.words) to a \
         duplicate of it. A duplicate of a completed operation must get the original reply or `.stale`.
@@ -155,7 +160,8 @@ final class KeyValueChecker: ReplyChecker, RaftStatuses {
     try report(verdict == .holds || all == history ? verdict : Verdict(linearizabilityOf: history))
     if let index = contradictedWrite {
       let contradiction = violation(
-        .retryGetsSameReply, "Two attempts at \(describe(index)) got different results.", about: subjects(of: index),
+        .retryGetsSameReply, "Two attempts at \(describe(index)) got different results.",
+        about: subjects(of: index),
         witnesses: [history[index].witness])
       try require(.violated(contradiction))
     }
@@ -192,7 +198,8 @@ final class KeyValueChecker: ReplyChecker, RaftStatuses {
         n\(refusal.node) replied `.notLeader` to \(KeyValueModel().describe(operation.input)) of session \
         \(operation.client), and the client never retried it. The operation was still applied at index \
         \(logIndex).
-        """, about: subjects(of: refusal.index) + [Subject(.entry, logIndex)], at: [refusal.node], witnesses: [operation.witness])
+        """, about: subjects(of: refusal.index) + [Subject(.entry, logIndex)], at: [refusal.node],
+        witnesses: [operation.witness])
     }
     return nil
   }
@@ -203,6 +210,7 @@ final class KeyValueChecker: ReplyChecker, RaftStatuses {
 
   func describe(_ index: Int) -> Text {
     let operation = history[index]
-    return "\(KeyValueModel().describe(operation.input, returning: operation.output)) of session \(operation.client)"
+    return
+      "\(KeyValueModel().describe(operation.input, returning: operation.output)) of session \(operation.client)"
   }
 }

@@ -5,103 +5,111 @@ import Workloads
 
 /// What stage 1F's scripts require.
 extension RaftChecker {
-func requireTransfer(from leader: Int, to target: Int, term: Int, since start: Int) throws {
-      try require(
-isLeader(target) && self.term(target) == term + 1, .leadershipTransfer,
-"""
-            n\(leader), leader of term \(term), was asked to transfer leadership to n\(target). After \
-            \(trial.nowMilliseconds - start) ms without faults, the target is not leader of the next term. \
-            Nodes: \(describe(Array(trial.nodes)))
-            """, about: [Subject(.member, NodeID(target))], at: [leader, target])
-}
+  func requireTransfer(from leader: Int, to target: Int, term: Int, since start: Int) throws {
+    try require(
+      isLeader(target) && self.term(target) == term + 1, .leadershipTransfer,
+      """
+      n\(leader), leader of term \(term), was asked to transfer leadership to n\(target). After \
+      \(trial.nowMilliseconds - start) ms without faults, the target is not leader of the next term. \
+      Nodes: \(describe(Array(trial.nodes)))
+      """, about: [Subject(.member, NodeID(target))], at: [leader, target])
+  }
 
-func stuckTransfer(from leader: Int, to target: Int, among others: [Int], afterMilliseconds elapsed: Int) -> Violation {
-violation(
-.noProgressLeadershipTransferIsStuck,
-"""
-              n\(leader) was asked to transfer leadership to n\(target), which is unreachable. No new command \
-              was applied in the next \(elapsed) ms. Nodes: \(describe(others))
-              """, about: [Subject(.member, NodeID(target))], at: [leader, target])
-}
+  func stuckTransfer(from leader: Int, to target: Int, among others: [Int], afterMilliseconds elapsed: Int)
+    -> Violation
+  {
+    violation(
+      .noProgressLeadershipTransferIsStuck,
+      """
+      n\(leader) was asked to transfer leadership to n\(target), which is unreachable. No new command \
+      was applied in the next \(elapsed) ms. Nodes: \(describe(others))
+      """, about: [Subject(.member, NodeID(target))], at: [leader, target])
+  }
 
-func requireTerm(_ term: Int, atIsolated away: Int) throws {
-      try require(
-self.term(away) == term, .noElectionWithoutSuccessfulPreVote,
-"""
-            n\(away) was isolated for 4 s and could not win a pre-vote, but raised its term from \(term) to \
-            \(self.term(away)).
-            """, at: [away])
-}
+  func requireTerm(_ term: Int, atIsolated away: Int) throws {
+    try require(
+      self.term(away) == term, .noElectionWithoutSuccessfulPreVote,
+      """
+      n\(away) was isolated for 4 s and could not win a pre-vote, but raised its term from \(term) to \
+      \(self.term(away)).
+      """, at: [away])
+  }
 
-/// From now on, no leader may become a candidate without stepping down first.
-func forbidLeadersToCampaign() {
+  /// From now on, no leader may become a candidate without stepping down first.
+  func forbidLeadersToCampaign() {
     statusChanged = { [unowned self] node, before, after in
       guard before[0] == 2, after[0] == 1, after[1] > before[1] else { return }
       throw violation(
-.leaderDoesNotStartElection,
-"n\(node) went directly from leader of term \(before[1]) to candidate in term \(after[1]).", at: [node])
+        .leaderDoesNotStartElection,
+        "n\(node) went directly from leader of term \(before[1]) to candidate in term \(after[1]).",
+        at: [node])
     }
-}
+  }
 
-func requireStepDown(ofRemoved old: Int) throws {
+  func requireStepDown(ofRemoved old: Int) throws {
     try require(
-trial.advance(
-        until: { !isLeader(old) }, withinMilliseconds: RaftBounds.progressSeconds * 1_000), .removedLeaderStepsDown,
-"n\(old) is still leader, although its removal from the cluster is committed.", about: [Subject(.member, NodeID(old))], at: [old])
-}
+      trial.advance(
+        until: { !isLeader(old) }, withinMilliseconds: RaftBounds.progressSeconds * 1_000),
+      .removedLeaderStepsDown,
+      "n\(old) is still leader, although its removal from the cluster is committed.",
+      about: [Subject(.member, NodeID(old))], at: [old])
+  }
 
-func requireRollback(to members: [Int], without spare: Int) throws {
-      for node in members where self.members(node) != members {
-        throw violation(
-.discardedMembershipChangeIsRolledBack,
-"""
-            The entry that added n\(spare) was removed from the log, but a node did not return to the \
-            previous membership. Nodes: \(describeMembers(members))
-            """, expected: "the members \(names(members.map { NodeID($0) }))", about: [Subject(.member, NodeID(spare))], at: [node])
-      }
-}
-
-func requireRestoredMembers(_ members: [Int]) throws {
+  func requireRollback(to members: [Int], without spare: Int) throws {
     for node in members where self.members(node) != members {
       throw violation(
-.snapshotIncludesMembership,
-"""
-          A node reports the wrong members after restarting from its snapshot. Nodes: \
-          \(describeMembers(members))
-          """, expected: "the members \(names(members.map { NodeID($0) }))", about: [Subject(.member, NodeID(trial.nodeCount))], at: [node])
+        .discardedMembershipChangeIsRolledBack,
+        """
+        The entry that added n\(spare) was removed from the log, but a node did not return to the \
+        previous membership. Nodes: \(describeMembers(members))
+        """, expected: "the members \(names(members.map { NodeID($0) }))",
+        about: [Subject(.member, NodeID(spare))], at: [node])
     }
-}
+  }
 
-func requireNoElection(by laggard: Int, beyond newest: Int, voters: [Int]) throws {
+  func requireRestoredMembers(_ members: [Int]) throws {
+    for node in members where self.members(node) != members {
+      throw violation(
+        .snapshotIncludesMembership,
+        """
+        A node reports the wrong members after restarting from its snapshot. Nodes: \
+        \(describeMembers(members))
+        """, expected: "the members \(names(members.map { NodeID($0) }))",
+        about: [Subject(.member, NodeID(trial.nodeCount))], at: [node])
+    }
+  }
+
+  func requireNoElection(by laggard: Int, beyond newest: Int, voters: [Int]) throws {
     // It may have learned a newer term from another candidate. Only a candidate votes for itself.
     try require(
-term(laggard) <= newest || vote(laggard) != laggard, .preVoteComparesLogs,
-"""
-          n\(laggard) lacks an entry that all reachable nodes have, so it could not win a pre-vote. The \
-          highest term was \(newest), but it started an election in term \(term(laggard)).
-          """, at: [laggard] + voters)
-}
+      term(laggard) <= newest || vote(laggard) != laggard, .preVoteComparesLogs,
+      """
+      n\(laggard) lacks an entry that all reachable nodes have, so it could not win a pre-vote. The \
+      highest term was \(newest), but it started an election in term \(term(laggard)).
+      """, at: [laggard] + voters)
+  }
 
-func requireSteadyTerms(in minority: [Int], forMilliseconds timeout: Int) throws {
+  func requireSteadyTerms(in minority: [Int], forMilliseconds timeout: Int) throws {
     let highest = minority.map(term).max() ?? 0
     var riser: Int? { minority.first { term($0) > highest } }
     _ = try trial.advance(until: { riser != nil }, withinMilliseconds: timeout)
     if let riser {
       throw violation(
-.noElectionWithoutSuccessfulPreVote,
-"""
-          Every election needs a new pre-vote from a majority. n\(riser) could reach only \(minority.count) of \
-          \(trial.nodeCount) nodes, but raised its term to \(term(riser)).
-          """, at: [riser])
+        .noElectionWithoutSuccessfulPreVote,
+        """
+        Every election needs a new pre-vote from a majority. n\(riser) could reach only \(minority.count) of \
+        \(trial.nodeCount) nodes, but raised its term to \(term(riser)).
+        """, at: [riser])
     }
-}
+  }
 
   /// Requires every member to report the members.
   func requireMembersShown() throws {
     for node in firstMembers where trial.isUp[node] && members(node).isEmpty {
       throw violation(
-.statusReportsMembers,
-"n\(node) reports no members. From stage 1F on, `status` must pass the current members as `members:`.", at: [node])
+        .statusReportsMembers,
+        "n\(node) reports no members. From stage 1F on, `status` must pass the current members as `members:`.",
+        at: [node])
     }
   }
 
@@ -111,11 +119,11 @@ func requireSteadyTerms(in minority: [Int], forMilliseconds timeout: Int) throws
     func stays() -> Bool { self.isLeader(leader) && self.term(leader) == term }
     _ = try trial.advance(until: { !stays() }, withinMilliseconds: milliseconds)
     try require(
-stays(), .leaderIsNotDisrupted,
-"""
-          n\(leader) lost its leadership of term \(term), although a majority could always reach it. \
-          \(because) Nodes: \(describe(Array(trial.nodes)))
-          """, at: [leader, disruptor])
+      stays(), .leaderIsNotDisrupted,
+      """
+      n\(leader) lost its leadership of term \(term), although a majority could always reach it. \
+      \(because) Nodes: \(describe(Array(trial.nodes)))
+      """, at: [leader, disruptor])
   }
 
   /// Requires a reply to each request. Their nodes have stayed up.
@@ -124,32 +132,35 @@ stays(), .leaderIsNotDisrupted,
     _ = try trial.advance(until: { silent() == nil }, withinMilliseconds: RaftBounds.abandonMilliseconds)
     guard let node = silent() else { return }
     throw violation(
-.transferRequestsGetReplies,
-"""
-        Each request needs a reply: `.accepted`, `.refused` or `.notLeader`. n\(node) did not reply to a \
-        transfer request, or to a proposal during the transfer.
-        """, at: [node])
+      .transferRequestsGetReplies,
+      """
+      Each request needs a reply: `.accepted`, `.refused` or `.notLeader`. n\(node) did not reply to a \
+      transfer request, or to a proposal during the transfer.
+      """, at: [node])
   }
 
-func unfinished(_ change: AdminRequest, _ description: Text, toward wanted: [Int], reachable: [Int]) -> Violation {
-violation(
-.noProgressMembershipDoesNotChange,
-"""
-            The leader was repeatedly asked to \(description), but the change did not complete within \
-            \(RaftBounds.progressSeconds) s without new faults. Nodes: \(describeMembers(wanted))
-            """, about: change.subjects, at: leaderFirst(
-            trial.nodes.filter { isLeader($0) || (reachable.contains($0) && members($0) != wanted) }
-          ))
-}
+  func unfinished(_ change: AdminRequest, _ description: Text, toward wanted: [Int], reachable: [Int])
+    -> Violation
+  {
+    violation(
+      .noProgressMembershipDoesNotChange,
+      """
+      The leader was repeatedly asked to \(description), but the change did not complete within \
+      \(RaftBounds.progressSeconds) s without new faults. Nodes: \(describeMembers(wanted))
+      """, about: change.subjects,
+      at: leaderFirst(
+        trial.nodes.filter { isLeader($0) || (reachable.contains($0) && members($0) != wanted) }
+      ))
+  }
 
-func notAppliedByMembers() -> Violation {
-let nodes = Array(trial.nodes)
-        let members = leader(among: nodes).map(self.members) ?? nodes
-        return violation(
-.membersApplyCommands,
-"""
-            No command was applied by a leader and all of its members within \(RaftBounds.progressSeconds) s \
-            without faults. Nodes: \(describeMembers(nodes))
-            """, about: stalledEntry(among: members), at: stalledNodes(among: members))
-}
+  func notAppliedByMembers() -> Violation {
+    let nodes = Array(trial.nodes)
+    let members = leader(among: nodes).map(self.members) ?? nodes
+    return violation(
+      .membersApplyCommands,
+      """
+      No command was applied by a leader and all of its members within \(RaftBounds.progressSeconds) s \
+      without faults. Nodes: \(describeMembers(nodes))
+      """, about: stalledEntry(among: members), at: stalledNodes(among: members))
+  }
 }

@@ -31,11 +31,11 @@ extension RaftChecker {
       for peer in nodes
       where earlierTerms[peer] > term(node) && term(peer) > term(node) && (isLeader(node) || isLeader(peer)) {
         return violation(
-.termsConverge,
-"""
-            n\(node) stayed in term \(term(node)) for \(seconds) s without new faults, although n\(peer) had a \
-            higher term. Nodes: \(describe(nodes))
-            """, at: [node, peer])
+          .termsConverge,
+          """
+          n\(node) stayed in term \(term(node)) for \(seconds) s without new faults, although n\(peer) had a \
+          higher term. Nodes: \(describe(nodes))
+          """, at: [node, peer])
       }
     }
     return nil
@@ -46,11 +46,11 @@ extension RaftChecker {
     let behind = nodes.filter { node in !commands.contains { hasApplied(node, $0) } }
     guard let laggard = behind.first, behind.count < nodes.count else {
       return violation(
-.noProgressNoCommandIsApplied,
-"""
-          Within \(limit / 1_000) s without new faults, no newly proposed command was applied by all of \
-          these nodes: \(describe(nodes))
-          """, about: stalledEntry(among: leader(among: nodes).map { [$0] } ?? []), at: leaderFirst(nodes))
+        .noProgressNoCommandIsApplied,
+        """
+        Within \(limit / 1_000) s without new faults, no newly proposed command was applied by all of \
+        these nodes: \(describe(nodes))
+        """, about: stalledEntry(among: leader(among: nodes).map { [$0] } ?? []), at: leaderFirst(nodes))
     }
     let missing = safety.firstMissingIndex(on: NodeID(laggard))
     var seen: Text = """
@@ -71,6 +71,7 @@ extension RaftChecker {
         "No progress: the leader applies nothing new", rule: Requirement.noProgressNoCommandIsApplied.sentence
       ) : .committedEntriesAreApplied
     return violation(
-missing == nil ? unapplied : .followersApplyCommands, seen, about: stalledEntry(among: [laggard]), at: [laggard] + leaderFirst(others))
+      missing == nil ? unapplied : .followersApplyCommands, seen, about: stalledEntry(among: [laggard]),
+      at: [laggard] + leaderFirst(others))
   }
 }

@@ -10,7 +10,9 @@ final class RaftChecker: RunChecker, RaftStatuses {
   let replicatesLedger: Bool
   var proposals = Proposals()
   /// A script's own look at each change of a status.
-  var statusChanged: (_ node: Int, _ before: SIMD8<Int64>, _ after: SIMD8<Int64>) throws -> Void = { _, _, _ in }
+  var statusChanged: (_ node: Int, _ before: SIMD8<Int64>, _ after: SIMD8<Int64>) throws -> Void = {
+    _, _, _ in
+  }
   private(set) var safety: RaftSafety
   /// By node, the last index that its state machine has reached since it started, by entries or by a snapshot.
   private(set) var appliedTo: [Int]
@@ -83,12 +85,14 @@ final class RaftChecker: RunChecker, RaftStatuses {
       startingNode = node
     case .received, .timerFired, .requested: try checkOutputs()
     case .log(let first, let marks):
-      try safety.logChanged(NodeID(node), from: first, marks: marks.map { Week1.EntryMark(term: $0.term, digest: $0.digest) })
+      try safety.logChanged(
+        NodeID(node), from: first, marks: marks.map { Week1.EntryMark(term: $0.term, digest: $0.digest) })
     case .status(let fields):
       if firstElectionMilliseconds == nil, term(node) > 0 { firstElectionMilliseconds = event.milliseconds }
       try check(status: fields, of: node)
     case .output(let body): pendingOutputs.append((node, try RaftOutput(wireBytes: body)))
-    case .replied(let request, let body): try proposals.check(reply: body, to: request, isLeader: isLeader(node))
+    case .replied(let request, let body):
+      try proposals.check(reply: body, to: request, isLeader: isLeader(node))
     default: break
     }
   }
@@ -106,7 +110,9 @@ final class RaftChecker: RunChecker, RaftStatuses {
     let before = statuses[node]
     statuses[node] = fields
     let role = RaftStatus.Field.role.rawValue
-    if before[role] == RaftState.Role.leader.rawValue, fields[role] != before[role] { proposals.noteStepDown(of: node) }
+    if before[role] == RaftState.Role.leader.rawValue, fields[role] != before[role] {
+      proposals.noteStepDown(of: node)
+    }
     try statusChanged(node, before, fields)
     try safety.statusChanged(NodeID(node), to: RaftState(fields, of: node))
     if !restartedStates.isEmpty { try restartedStates.removeValue(forKey: node)?.check(in: safety) }
@@ -146,7 +152,8 @@ final class RaftChecker: RunChecker, RaftStatuses {
   /// A snapshot of the ledger must be what the entries up to its index lead to.
   private func checkSnapshot(_ node: Int, _ index: Int, _ snapshot: [UInt8]) throws {
     guard replicatesLedger, index < ledgers.count, ledgers[index].snapshot != snapshot else { return }
-    let held: Text = Ledger(snapshot: snapshot).map { "the state after index \($0.index)" } ?? "no valid state"
+    let held: Text =
+      Ledger(snapshot: snapshot).map { "the state after index \($0.index)" } ?? "no valid state"
     throw violation(
       .snapshotMatchesItsIndex,
       """

@@ -5,7 +5,8 @@ extension RaftStatuses {
   func describe(_ nodes: [Int]) -> Text {
     nodes.filter { trial.boots[$0] > 0 }.map { node -> Text in
       guard trial.isUp[node] else { return "n\(node) down" }
-      let role: Text = if isLeader(node) { "leader" } else if isCandidate(node) { "candidate" } else { "follower" }
+      let role: Text =
+        if isLeader(node) { "leader" } else if isCandidate(node) { "candidate" } else { "follower" }
       return "n\(node) \(role) in term \(term(node)), commit \(commitIndex(node))"
     }.joined(by: "; ")
   }

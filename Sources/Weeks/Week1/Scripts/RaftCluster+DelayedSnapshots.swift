@@ -50,7 +50,9 @@ extension RaftCluster {
       ) { _, _ in }
       try trial.advance(milliseconds: 20)
       trial.unwatch(roleChange)
-if wasLeader, trial.hits(of: roleChange) > 0 { throw checker.steppedDown(new, term: term, onDelayedMessageOf: old) }
+      if wasLeader, trial.hits(of: roleChange) > 0 {
+        throw checker.steppedDown(new, term: term, onDelayedMessageOf: old)
+      }
     }
     setClocks(of: Array(trial.nodes), driftPartsPerMillion: 0)
     trial.boot(old)

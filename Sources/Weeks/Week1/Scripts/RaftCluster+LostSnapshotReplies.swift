@@ -28,6 +28,7 @@ extension RaftCluster {
     for watch in watches { trial.unwatch(watch) }
     trial.setAllLinks(LinkProfile())
     guard let campaignMicroseconds else { return }
-    try checker.requireTimerReset(at: follower, by: leader, silence: (campaignMicroseconds - heardMicroseconds) / 1_000)
+    try checker.requireTimerReset(
+      at: follower, by: leader, silence: (campaignMicroseconds - heardMicroseconds) / 1_000)
   }
 }

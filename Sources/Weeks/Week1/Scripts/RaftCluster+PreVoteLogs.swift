@@ -19,7 +19,7 @@ extension RaftCluster {
     let newest = trial.nodes.map { term($0) }.max() ?? 0
     let timeout = RaftBounds.longestElectionTimeoutMilliseconds
     _ = try trial.advance(until: { self.term(laggard) > newest }, withinMilliseconds: timeout)
-try checker.requireNoElection(by: laggard, beyond: newest, voters: voters)
+    try checker.requireNoElection(by: laggard, beyond: newest, voters: voters)
     setClocks(of: voters, driftPartsPerMillion: 0)
     trial.boot(leader)
     try agree()

@@ -18,14 +18,19 @@ final class StatusCrashes {
   private var watches: [Int] = []
   private var latest: (node: Int, microseconds: Int)?
 
-  init(_ trial: Trial, whenChanged fields: [RaftStatus.Field], partsPerMillion: Int, at moments: [Moment] = [.anywhere, .afterLastSend]) {
+  init(
+    _ trial: Trial, whenChanged fields: [RaftStatus.Field], partsPerMillion: Int,
+    at moments: [Moment] = [.anywhere, .afterLastSend]
+  ) {
     self.trial = trial
     watches = fields.map { field in
       let change = StatusCondition(field: field.rawValue, .changed)
       return trial.watch(Watch(.statusChanged, where: [change], maximumHits: 100_000)) { [self] hit, _ in
         // One handler may change several of the fields.
         let hasCrashed = latest?.node == hit.node && latest?.microseconds == self.trial.nowMicroseconds
-        if !hasCrashed, self.trial.choices.chance(partsPerMillion: partsPerMillion) { crash(in: hit, at: moments) }
+        if !hasCrashed, self.trial.choices.chance(partsPerMillion: partsPerMillion) {
+          crash(in: hit, at: moments)
+        }
       }
     }
   }
@@ -40,7 +45,8 @@ final class StatusCrashes {
     latest = (hit.node, trial.nowMicroseconds)
     switch trial.choices.element(of: moments) {
     case .anywhere: trial.applyFirst(trial.choices.next(in: 0...hit.effects.count))
-    case .afterLastSend: trial.applyFirst(1 + (hit.effects.lastIndex { if case .send = $0 { true } else { false } } ?? -1))
+    case .afterLastSend:
+      trial.applyFirst(1 + (hit.effects.lastIndex { if case .send = $0 { true } else { false } } ?? -1))
     case .afterEverything: trial.applyFirst(hit.effects.count)
     }
     trial.crash(hit.node)

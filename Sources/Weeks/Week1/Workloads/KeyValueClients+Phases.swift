@@ -8,7 +8,8 @@ extension KeyValueClients {
   /// Lets the clients work until so many more operations have a result.
   func work(untilAnswered count: Int) throws {
     let before = answered
-    guard try !work(until: { answered >= before + count }, withinMilliseconds: Self.progressMilliseconds) else { return }
+    guard try !work(until: { answered >= before + count }, withinMilliseconds: Self.progressMilliseconds)
+    else { return }
     throw checker.tooFewCompleted(answered - before, of: count)
   }
 
@@ -54,7 +55,9 @@ extension KeyValueClients {
   func start() { cluster.start() }
 
   func injectFaults(rounds: Int) throws {
-    try cluster.makeNemesis().run(rounds: rounds, milliseconds: 20...600) { try work(milliseconds: $0 * cluster.slowness) }
+    try cluster.makeNemesis().run(rounds: rounds, milliseconds: 20...600) {
+      try work(milliseconds: $0 * cluster.slowness)
+    }
   }
 
   func continueScript() throws {
@@ -79,8 +82,12 @@ extension KeyValueClients {
     try checker.awaitRepliesFromLeaders(handlingReplies: handleEvents)
     try trial.restartForAudit(trial.survivors)
     let leader = try cluster.awaitLeader()
-    let swaps = completedWrites.filter { if case .compareAndSet = $0.details.request.operation { true } else { false } }
-    let repeated = (completedWrites.prefix(1) + swaps.suffix(1) + completedWrites.suffix(4)).map { send($0, to: leader) }
+    let swaps = completedWrites.filter {
+      if case .compareAndSet = $0.details.request.operation { true } else { false }
+    }
+    let repeated = (completedWrites.prefix(1) + swaps.suffix(1) + completedWrites.suffix(4)).map {
+      send($0, to: leader)
+    }
     _ = try trial.advance(until: { repeated.allSatisfy(\.isAnswered) }, withinMilliseconds: 1_000)
     try handleEvents()
     turn(0, to: leader)

@@ -38,7 +38,9 @@ final class KeyValueClients: ClientWorkload {
     cluster = RaftCluster(trial, in: .keyValueService)
     pool = ClientPool(trial, clients: 0, order: .byRequest)
     checker = KeyValueChecker(cluster.checker, pool: pool)
-    pool.losesReply = { [unowned self] in self.trial.choices.chance(partsPerMillion: self.behaviour.lostAnswersPartsPerMillion) }
+    pool.losesReply = { [unowned self] in
+      self.trial.choices.chance(partsPerMillion: self.behaviour.lostAnswersPartsPerMillion)
+    }
     adopt(behaviour)
   }
 
@@ -81,7 +83,8 @@ final class KeyValueClients: ClientWorkload {
     let operation = drawOperation()
     if behaviour.startsAnywhere { turn(client, to: trial.choices.next(in: trial.nodes)) }
     guard trial.takesRequest(about: ["client \(client)", operation.input.key]) else {
-      pool.restsUntil[client] = trial.nowMilliseconds + max(1, trial.choices.next(in: behaviour.restMilliseconds))
+      pool.restsUntil[client] =
+        trial.nowMilliseconds + max(1, trial.choices.next(in: behaviour.restMilliseconds))
       return
     }
     if client < behaviour.oneShotClients { startSession(of: client) }
@@ -94,7 +97,9 @@ final class KeyValueClients: ClientWorkload {
       key = trial.choices.element(of: behaviour.coldKeys)
     }
     var value = "\(checker.history.count)"
-    if behaviour.hasOddValues { value = trial.choices.element(of: [value, value, "", value + "=;: |", value + "é값"]) }
+    if behaviour.hasOddValues {
+      value = trial.choices.element(of: [value, value, "", value + "=;: |", value + "é값"])
+    }
     return switch trial.choices.element(of: behaviour.mix) {
     case .get: .get(key)
     case .put: .put(key, value)
@@ -112,8 +117,10 @@ final class KeyValueClients: ClientWorkload {
   func open(_ operation: KeyValueOperation, by client: Int) -> Call {
     trial.note(operation: operation.kindName)
     clients[client].sequence += 1
-    let request = KeyValueRequest(session: clients[client].session, sequence: clients[client].sequence, operation: operation)
-    let call = pool.open(checker.record(request, at: trial.nextInstant), by: client, number: Int(request.session))
+    let request = KeyValueRequest(
+      session: clients[client].session, sequence: clients[client].sequence, operation: operation)
+    let call = pool.open(
+      checker.record(request, at: trial.nextInstant), by: client, number: Int(request.session))
     call.details.deadlineMilliseconds = trial.nowMilliseconds + behaviour.longestOperationMilliseconds
     attempt(call, of: client)
     return call
@@ -122,7 +129,8 @@ final class KeyValueClients: ClientWorkload {
   /// Sends a request in a session of its own, whose client does not get the reply.
   func sendAndLoseReply(_ operation: KeyValueOperation, to node: Int) -> KeyValueCall {
     let request = KeyValueRequest(session: newSession(), sequence: 1, operation: operation)
-    let call = pool.open(checker.record(request, at: trial.nowMicroseconds), by: nil, number: Int(request.session))
+    let call = pool.open(
+      checker.record(request, at: trial.nowMicroseconds), by: nil, number: Int(request.session))
     send(call, to: node)
     pool.close(call)
     return call.details
@@ -152,7 +160,9 @@ final class KeyValueClients: ClientWorkload {
   }
 
   private func retry(_ calls: [Call], withinMilliseconds limit: Int) {
-    for call in calls { call.details.retryMilliseconds = min(call.details.retryMilliseconds, trial.nowMilliseconds + limit) }
+    for call in calls {
+      call.details.retryMilliseconds = min(call.details.retryMilliseconds, trial.nowMilliseconds + limit)
+    }
   }
 
   private func attempt(_ call: Call, of client: Int) {

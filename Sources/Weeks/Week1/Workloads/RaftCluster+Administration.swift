@@ -41,7 +41,8 @@ extension RaftCluster {
     let first = administer(transfer, at: leader, isStep: false)
     try trial.pass(milliseconds: 1)
     return [
-      first, administer(transfer, at: leader, isStep: false), administer(transfer, at: follower, isStep: false),
+      first, administer(transfer, at: leader, isStep: false),
+      administer(transfer, at: follower, isStep: false),
       proposeForReply(to: leader),
     ]
   }

@@ -92,7 +92,9 @@ extension RaftCluster {
     let asksAnyNode = stage != .leaderElection && swarm.shapeHas("proposals-to-any-node")
     try nemesis.run(rounds: rounds, milliseconds: 5...400) { milliseconds in
       proposeToLeaders(trial.choices.next(in: 0...limit))
-      if bursts > 0, let leader = leader(among: trial.survivors), trial.choices.chance(partsPerMillion: 300_000) {
+      if bursts > 0, let leader = leader(among: trial.survivors),
+        trial.choices.chance(partsPerMillion: 300_000)
+      {
         bursts -= 1
         if nemesis.disturbsNetwork, trial.choices.chance(partsPerMillion: 700_000) {
           isolateUntilRepaired(leader, by: nemesis)
@@ -100,7 +102,9 @@ extension RaftCluster {
         for _ in 0..<trial.choices.next(in: 30...100) { propose(to: leader) }
       }
       if stage == .administration { administerAtRandom(swarm) }
-      if asksAnyNode { try checker.requireReply(toProposal: proposeForReply(to: trial.choices.next(in: trial.nodes))) }
+      if asksAnyNode {
+        try checker.requireReply(toProposal: proposeForReply(to: trial.choices.next(in: trial.nodes)))
+      }
       try trial.advance(milliseconds: milliseconds * slowness)
     }
   }

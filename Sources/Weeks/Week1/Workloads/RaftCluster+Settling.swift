@@ -41,7 +41,9 @@ extension RaftCluster {
         until: { !isLeader(leader) || nodes.contains { self.term($0) != term } },
         withinMilliseconds: Self.stableMilliseconds)
       guard hasChanged else { return try checker.requireNoCandidate(among: nodes, under: leader) }
-guard trial.nowMilliseconds < end else { throw checker.unstableLeader(leader, term: term, among: nodes) }
+      guard trial.nowMilliseconds < end else {
+        throw checker.unstableLeader(leader, term: term, among: nodes)
+      }
     }
   }
 }

@@ -25,7 +25,8 @@ final class RaftCluster: Workload, RaftStatuses {
     self.trial = trial
     self.stage = stage
     self.startsNodes = startsNodes
-    checker = RaftChecker(trial, isDurable: stage.isDurable, replicatesLedger: replicatesLedger || stage == .logCompaction)
+    checker = RaftChecker(
+      trial, isDurable: stage.isDurable, replicatesLedger: replicatesLedger || stage == .logCompaction)
   }
 
   var invariants: [Invariant] { [Invariant(.outcomes, checker.check)] }
@@ -52,7 +53,9 @@ final class RaftCluster: Workload, RaftStatuses {
   }
 
   /// Proposes a command that shrinking keeps, because a check needs its reply.
-  func proposeForReply(to node: Int) -> SentRequest { send([], to: node, afterMilliseconds: 0, isStep: false) }
+  func proposeForReply(to node: Int) -> SentRequest {
+    send([], to: node, afterMilliseconds: 0, isStep: false)
+  }
 
   /// Proposes commands to every node that considers itself leader.
   func proposeToLeaders(_ count: Int) {
@@ -61,24 +64,31 @@ final class RaftCluster: Workload, RaftStatuses {
     }
   }
 
-  private func send(_ payload: [UInt8], to node: Int, afterMilliseconds delay: Int, isStep: Bool) -> SentRequest {
+  private func send(_ payload: [UInt8], to node: Int, afterMilliseconds delay: Int, isStep: Bool)
+    -> SentRequest
+  {
     let command = Command(id: nextCommand, payload: payload)
     nextCommand += 1
-    let request = trial.send(RaftRequest.propose(command), to: node, afterMicroseconds: delay * 1_000, isStep: isStep)
+    let request = trial.send(
+      RaftRequest.propose(command), to: node, afterMicroseconds: delay * 1_000, isStep: isStep)
     checker.proposals.add(command.id, to: node, request: request.number)
     return request
   }
 
   /// Requires every node to answer a proposal, if only with `.notLeader`.
   func requireAnswers() throws {
-    try trial.always { for node in trial.survivors { try checker.requireReply(toProposal: proposeForReply(to: node)) } }
+    try trial.always {
+      for node in trial.survivors { try checker.requireReply(toProposal: proposeForReply(to: node)) }
+    }
   }
 
   // MARK: Progress
 
   /// Waits for a leader that `nodes` all follow. By default these are all nodes that can run.
   @discardableResult
-  func awaitLeader(among nodes: [Int]? = nil, withinMilliseconds limit: Int = progressMilliseconds) throws -> Int {
+  func awaitLeader(among nodes: [Int]? = nil, withinMilliseconds limit: Int = progressMilliseconds) throws
+    -> Int
+  {
     let nodes = nodes ?? trial.survivors
     return try awaitingProgress(of: nodes, withinMilliseconds: limit) {
       try checker.requireLeader(followedBy: nodes, withinMilliseconds: limit)
@@ -86,7 +96,9 @@ final class RaftCluster: Workload, RaftStatuses {
   }
 
   /// Proposes until a command is applied by all of `nodes`, as a client that retries would.
-  func agree(on count: Int = 1, among nodes: [Int]? = nil, withinMilliseconds limit: Int = progressMilliseconds) throws {
+  func agree(
+    on count: Int = 1, among nodes: [Int]? = nil, withinMilliseconds limit: Int = progressMilliseconds
+  ) throws {
     let nodes = nodes ?? trial.survivors
     try trial.offerHandOver()
     try awaitingProgress(of: nodes, withinMilliseconds: limit) {
@@ -94,7 +106,9 @@ final class RaftCluster: Workload, RaftStatuses {
       for _ in 0..<count {
         var commands: [UInt64] = []
         repeat {
-          guard trial.nowMilliseconds < end else { throw checker.notApplied(commands, by: nodes, withinMilliseconds: limit) }
+          guard trial.nowMilliseconds < end else {
+            throw checker.notApplied(commands, by: nodes, withinMilliseconds: limit)
+          }
           if let leader = leader(among: nodes) { commands.append(propose(to: leader)) }
         } while try !awaitApplied(oneOf: commands, by: nodes)
       }
@@ -119,8 +133,12 @@ final class RaftCluster: Workload, RaftStatuses {
 
   /// Runs `body`, which waits for what `nodes` must achieve within the contract's time. If these are all nodes and the
   /// members never change, they must achieve it whatever faults came before.
-  private func awaitingProgress<Result>(of nodes: [Int], withinMilliseconds limit: Int, _ body: () throws -> Result) throws -> Result {
-    guard nodes.count == trial.nodeCount, !isAdministered, limit >= Self.progressMilliseconds else { return try body() }
+  private func awaitingProgress<Result>(
+    of nodes: [Int], withinMilliseconds limit: Int, _ body: () throws -> Result
+  ) throws -> Result {
+    guard nodes.count == trial.nodeCount, !isAdministered, limit >= Self.progressMilliseconds else {
+      return try body()
+    }
     return try trial.awaitingProgress(body)
   }
 }

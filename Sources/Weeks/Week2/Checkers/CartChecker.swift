@@ -59,27 +59,29 @@ final class CartChecker: RunChecker {
     for addition in all.subtracting(gone).sorted(by: { $0.number < $1.number })
     where !items.contains(addition.item) && !removed.contains(addition.item) {
       throw violation(
-.cartKeepsAddedItems,
-"""
+        .cartKeepsAddedItems,
+        """
         Merging \(merged) gave \(shown(items)), which lacks \"\(addition.item)\". That item must \
         stay, because no remove had seen its addition in version \(addition.version).
         """, item: addition.item, addedIn: addition.version)
     }
     for item in added where !items.contains(item) && !removed.contains(item) {
       throw violation(
-.cartKeepsAddedItems,
-"Adding \"\(item)\" to \(merged) gave \(shown(items)), which lacks that item.", item: item)
+        .cartKeepsAddedItems,
+        "Adding \"\(item)\" to \(merged) gave \(shown(items)), which lacks that item.", item: item)
     }
     for item in removed where items.contains(item) {
       throw violation(
-.cartRemovesItems,
-"Removing \"\(item)\" from \(merged) gave \(shown(items)), which still contains that item.", item: item)
+        .cartRemovesItems,
+        "Removing \"\(item)\" from \(merged) gave \(shown(items)), which still contains that item.",
+        item: item)
     }
     for item in items.sorted()
     where !added.contains(item) && !known.contains(where: { $0.items.contains(item) }) {
       throw violation(
-.cartMergeAddsNothing,
-"Merging \(merged) gave \(shown(items)), but none of the merged versions contains \"\(item)\".", item: item)
+        .cartMergeAddsNothing,
+        "Merging \(merged) gave \(shown(items)), but none of the merged versions contains \"\(item)\".",
+        item: item)
     }
     var additions = all
     for item in added where !removed.contains(item) {
@@ -91,7 +93,9 @@ final class CartChecker: RunChecker {
   }
 
   /// The same versions must give the same cart in another order, and with repetitions.
-  func requireSame(_ first: CartReply, merging parents: [Int], _ second: CartReply, merging other: [Int]) throws {
+  func requireSame(_ first: CartReply, merging parents: [Int], _ second: CartReply, merging other: [Int])
+    throws
+  {
     guard first.items == second.items else {
       let words = list(other.compactMap { versions[$0]?.words })
       throw mismatch(
@@ -138,7 +142,11 @@ final class CartChecker: RunChecker {
   private var latestReply: Violation.Witness { .event(node: NodeID(1), microseconds: replyMicroseconds) }
 
   /// A violation in the latest change.
-  private func violation(_ requirement: Requirement, _ seen: Text, item: String, addedIn version: Int? = nil) -> Violation {
-    history.explaining(violation(requirement, seen, at: [1], witnesses: [latestReply]), item: item, upTo: history.latest, including: version)
+  private func violation(_ requirement: Requirement, _ seen: Text, item: String, addedIn version: Int? = nil)
+    -> Violation
+  {
+    history.explaining(
+      violation(requirement, seen, at: [1], witnesses: [latestReply]), item: item, upTo: history.latest,
+      including: version)
   }
 }

@@ -15,8 +15,8 @@ extension ClockChecker {
         counts[expected, default: 0] += 1
         guard orders[row][column] != expected else { continue }
         throw violation(
-.vectorClockOrder,
-"""
+          .vectorClockOrder,
+          """
           Comparing \(name(first)) with \(name(second)) must give `.\(expected)`, but your clock gave \
           `.\(orders[row][column])`. Their timestamps are (\(try probe.words(of: stamp(first)))) and \
           (\(try probe.words(of: stamp(second)))).
@@ -58,8 +58,8 @@ extension ClockChecker {
           guard orders[row][column] != expected else { continue }
           let whole = number + (row < sample.count + pairs.count ? 0 : pairs.count)
           throw violation(
-.vectorClockMerge,
-"""
+            .vectorClockMerge,
+            """
             Merging the timestamps of \(name(first)) and \(name(second)) gave \
             (\(try probe.words(of: (merged + reversed)[whole]))). Comparing that with the timestamp of \
             \(name(event)), (\(try probe.words(of: stamp(event)))), must give `.\(expected)`, but your clock gave \

@@ -43,13 +43,16 @@ final class ClockChecker: RunChecker {
   func see(_ traced: TraceEvent) throws {
     let node = traced.node
     switch traced.kind {
-    case .started(let boot): processes[node] = (ProcessID(node: NodeID(node), boot: boot), history.addProcess())
+    case .started(let boot):
+      processes[node] = (ProcessID(node: NodeID(node), boot: boot), history.addProcess())
     case .received(let message):
       cause = sendEvents[message.id]
       if cause == nil { throw LabError("n\(node) received a message that n\(message.from) did not send") }
     case .requested: cause = nil
     case .output(let body):
-      guard let process = processes[node] else { throw LabError("n\(node) timestamped an event while it was down") }
+      guard let process = processes[node] else {
+        throw LabError("n\(node) timestamped an event while it was down")
+      }
       let stamped = try StampedEvent(wireBytes: body)
       let event = history.append(to: process.number, receiving: stamped.kind == .arrival ? cause : nil)
       events.append(Event(process: process.id, stamped: stamped, timeMicroseconds: traced.microseconds))
@@ -82,22 +85,23 @@ final class ClockChecker: RunChecker {
   func violation(_ requirement: Requirement, _ seen: Text, events indices: [Int]) -> Violation {
     let named = indices.map { events[$0] }
     var violation = violation(
-      requirement, seen, witnesses: named.map { .event(node: $0.process.node, microseconds: $0.timeMicroseconds) })
+      requirement, seen,
+      witnesses: named.map { .event(node: $0.process.node, microseconds: $0.timeMicroseconds) })
     violation.include(nodes: named.map(\.process.node))
     return violation
   }
 
   private func checkLamportStamp(of event: Int) throws {
-      let time = events[event].stamped.numbers[0]
-      for cause in history.directCauses(of: event) {
-        let earlier = events[cause].stamped.numbers[0]
-        guard earlier >= time else { continue }
-        throw violation(
-.clockCondition,
-"""
-          \(name(cause)) happened before \(name(event)), so its timestamp must be smaller. It is \
-          \(earlier), and the later event's is \(time).
-          """, events: [event, cause])
-      }
+    let time = events[event].stamped.numbers[0]
+    for cause in history.directCauses(of: event) {
+      let earlier = events[cause].stamped.numbers[0]
+      guard earlier >= time else { continue }
+      throw violation(
+        .clockCondition,
+        """
+        \(name(cause)) happened before \(name(event)), so its timestamp must be smaller. It is \
+        \(earlier), and the later event's is \(time).
+        """, events: [event, cause])
+    }
   }
 }

@@ -66,7 +66,8 @@ final class RegisterChecker: ReplyChecker {
 
   /// A request must have succeeded in time.
   func requireSuccess(
-    _ succeeded: Bool, of kind: RegisterClients.Kind, _ key: String, afterMilliseconds elapsed: Int, in request: SentRequest,
+    _ succeeded: Bool, of kind: RegisterClients.Kind, _ key: String, afterMilliseconds elapsed: Int,
+    in request: SentRequest,
     when reason: @autoclosure () -> Text
   ) throws {
     let outcome: Text = succeeded ? "it took \(elapsed) ms" : "it did not succeed"
@@ -79,7 +80,9 @@ final class RegisterChecker: ReplyChecker {
   }
 
   /// The violation for a request that succeeded without a majority.
-  func unexpectedSuccess(of kind: RegisterClients.Kind, _ key: String, in request: SentRequest, when reason: Text) -> Violation {
+  func unexpectedSuccess(
+    of kind: RegisterClients.Kind, _ key: String, in request: SentRequest, when reason: Text
+  ) -> Violation {
     violation(
       .majorityRequired,
       """
@@ -90,6 +93,8 @@ final class RegisterChecker: ReplyChecker {
 
   private func record(_ outcome: Checkers.Outcome<KeyValueOutput>, of attempt: Attempt<Int>) {
     guard attempt.isLate else { return end(attempt.details, outcome, at: attempt.replyMicroseconds) }
-    if case .ok(let output) = outcome { lateReplies.add(output, to: attempt.details, atMicroseconds: attempt.replyMicroseconds) }
+    if case .ok(let output) = outcome {
+      lateReplies.add(output, to: attempt.details, atMicroseconds: attempt.replyMicroseconds)
+    }
   }
 }

@@ -6,7 +6,9 @@ import Workloads
 /// Which requests must succeed, and which must not.
 extension StoreChecker {
   /// The latest request must have succeeded in time, because so many nodes were reachable.
-  func requireSuccess(_ answer: StoreAnswer, of request: @autoclosure () -> Text, afterMilliseconds elapsed: Int, nodes: Int) throws {
+  func requireSuccess(
+    _ answer: StoreAnswer, of request: @autoclosure () -> Text, afterMilliseconds elapsed: Int, nodes: Int
+  ) throws {
     guard let outcome = answer.failure(afterMilliseconds: elapsed) else { return }
     throw violation(
       isLatestSloppy ? .sloppyQuorumAvailable : .quorumAvailable,
@@ -28,7 +30,9 @@ extension StoreChecker {
   }
 
   /// One of several requests that were pending on a node together must have succeeded in time.
-  func requireSuccess(_ answer: StoreAnswer, of operation: ClientOperation<StoreOperation>, oneOf count: Int) throws {
+  func requireSuccess(_ answer: StoreAnswer, of operation: ClientOperation<StoreOperation>, oneOf count: Int)
+    throws
+  {
     guard let request = operation.attempts.last else { return }
     let elapsed = ((request.replyMicroseconds ?? trial.nowMicroseconds) - request.callMicroseconds) / 1_000
     guard let outcome = answer.failure(afterMilliseconds: elapsed) else { return }
@@ -42,8 +46,12 @@ extension StoreChecker {
   }
 
   /// The violation for a period without faults in which too few requests succeeded. It points at the oldest open one.
-  func tooFewSuccesses(_ successes: Int, of count: Int, withinMilliseconds limit: Int, waiting: [ClientOperation<StoreOperation>]) -> Violation {
-    let oldest = waiting.min { ($0.attempts[0].callMicroseconds, $0.clientNumber) < ($1.attempts[0].callMicroseconds, $1.clientNumber) }
+  func tooFewSuccesses(
+    _ successes: Int, of count: Int, withinMilliseconds limit: Int, waiting: [ClientOperation<StoreOperation>]
+  ) -> Violation {
+    let oldest = waiting.min {
+      ($0.attempts[0].callMicroseconds, $0.clientNumber) < ($1.attempts[0].callMicroseconds, $1.clientNumber)
+    }
     return violation(
       .requestsSucceed,
       """
@@ -64,7 +72,9 @@ extension StoreChecker {
       : "A strict-quorum write of \(shown(key)) through n\(node) with W = \(quorum)"
   }
 
-  func probing(_ key: Int, at node: Int) -> Text { "A read of \(shown(key)) with R = 1 through its replica n\(node)" }
+  func probing(_ key: Int, at node: Int) -> Text {
+    "A read of \(shown(key)) with R = 1 through its replica n\(node)"
+  }
 
   /// A probe of one replica is strict, even if the clients use sloppy quorums.
   private var isLatestSloppy: Bool {

@@ -12,12 +12,14 @@ extension StoreChecker {
   func replicas(of key: String, in reply: StoreReply, from node: Int) throws -> [Int] {
     guard case .replicas(let nodes) = reply else {
       throw violation(
-        .locateReply, "n\(node) must answer a `locate` request for \(key) with `replicas`, but it sent a different reply.",
+        .locateReply,
+        "n\(node) must answer a `locate` request for \(key) with `replicas`, but it sent a different reply.",
         about: [Subject(.key, key)], at: [node])
     }
     let numbers = nodes.map(\.number)
     try require(
-      numbers.count == replicas && Set(numbers).count == replicas && numbers.allSatisfy(trial.nodes.contains), .distinctReplicas,
+      numbers.count == replicas && Set(numbers).count == replicas && numbers.allSatisfy(trial.nodes.contains),
+      .distinctReplicas,
       """
       \(key) must have \(replicas) replicas on distinct nodes of the cluster, but n\(node) reports \
       \(numbers.map { "n\($0)" }).
@@ -25,14 +27,14 @@ extension StoreChecker {
     return numbers
   }
 
-func requireSameReplicas(of key: Int, _ other: [Int], at node: Int, as first: [Int]) throws {
-        try require(
-Set(other) == Set(first), .deterministicPlacement,
-"""
-              All nodes must report the same replicas for \(histories[key].key), but n1 reports \
-              \(first.map { "n\($0)" }) and n\(node) reports \(other.map { "n\($0)" }).
-              """, about: [Subject(.key, histories[key].key)], at: [node, 1])
-}
+  func requireSameReplicas(of key: Int, _ other: [Int], at node: Int, as first: [Int]) throws {
+    try require(
+      Set(other) == Set(first), .deterministicPlacement,
+      """
+      All nodes must report the same replicas for \(histories[key].key), but n1 reports \
+      \(first.map { "n\($0)" }) and n\(node) reports \(other.map { "n\($0)" }).
+      """, about: [Subject(.key, histories[key].key)], at: [node, 1])
+  }
 
   /// All members must place the keys on the same members, and every member must hold some.
   func requirePlacement(of keys: [String], _ lists: [Int: [[Int]]]) throws {
@@ -42,12 +44,12 @@ Set(other) == Set(first), .deterministicPlacement,
       for (key, (first, list)) in zip(keys, zip(firsts, lists[node, default: []]))
       where Set(list) != Set(first) || !list.allSatisfy(members.contains) {
         let violation = violation(
-.keysOnMembers,
-"""
-            All members (\(Self.names(members))) must report the same replicas for \(key), and each replica \
-            must be a member. n\(members[0]) reports \(Self.names(first)), and n\(node) reports \
-            \(Self.names(list)).
-            """, about: [Subject(.key, key)])
+          .keysOnMembers,
+          """
+          All members (\(Self.names(members))) must report the same replicas for \(key), and each replica \
+          must be a member. n\(members[0]) reports \(Self.names(first)), and n\(node) reports \
+          \(Self.names(list)).
+          """, about: [Subject(.key, key)])
         let agreeing = lists.values.count { $0 == firsts }
         throw placementViolation(
           violation, by: 2 * agreeing < members.count ? [members[0], node] : [node, members[0]])
@@ -57,11 +59,11 @@ Set(other) == Set(first), .deterministicPlacement,
     let holding = Set(firsts.joined())
     guard let idle = members.first(where: { !holding.contains($0) }) else { return }
     let violation = violation(
-.keysOnMembers.headed("Every member holds some keys"),
-"""
-        Every member must hold some keys, but n\(idle), one of \(members.count) members, is a replica for \
-        none of \(keys.count) keys.
-        """, about: [Subject(.member, NodeID(idle))])
+      .keysOnMembers.headed("Every member holds some keys"),
+      """
+      Every member must hold some keys, but n\(idle), one of \(members.count) members, is a replica for \
+      none of \(keys.count) keys.
+      """, about: [Subject(.member, NodeID(idle))])
     throw placementViolation(violation, by: [members[0], idle])
   }
 
@@ -93,25 +95,25 @@ Set(other) == Set(first), .deterministicPlacement,
       let bounds = members.contains(node) ? StoreBounds.diskPercent : 0...10
       guard !bounds.contains(percent) else { continue }
       throw violation(
-.diskBalance,
-"""
-          n\(node) (\(members.contains(node) ? "one of \(members.count) members" : "no longer a member")) \
-          must store \(bounds.lowerBound) to \(bounds.upperBound) % of a member's fair share, but has \
-          \(trial.bytesOnDisk[node]) bytes on disk, which is \(percent) %. The share allows \
-          \(StoreBounds.overheadBytes) bytes per key in addition to the value.
-          """, at: [node])
+        .diskBalance,
+        """
+        n\(node) (\(members.contains(node) ? "one of \(members.count) members" : "no longer a member")) \
+        must store \(bounds.lowerBound) to \(bounds.upperBound) % of a member's fair share, but has \
+        \(trial.bytesOnDisk[node]) bytes on disk, which is \(percent) %. The share allows \
+        \(StoreBounds.overheadBytes) bytes per key in addition to the value.
+        """, at: [node])
     }
   }
 
-func requireDroppedCopies(afterJoinOf joiner: Int, bytesBefore before: Int) throws {
+  func requireDroppedCopies(afterJoinOf joiner: Int, bytesBefore before: Int) throws {
     let percent = trial.bytesOnDisk.reduce(0, +) * 100 / max(1, before)
     guard percent > Self.maxDiskPercentAfterJoin else { return }
     throw violation(
-.diskBalance.headed("A key is stored only on its replicas"),
-"""
-        After n\(joiner) joined, the other members must drop the keys of which they are no longer replicas. All \
-        disks together may hold at most \(Self.maxDiskPercentAfterJoin) % of what they held before, but they hold \
-        \(percent) %.
-        """, at: Array(trial.nodes.sorted { trial.bytesOnDisk[$0] > trial.bytesOnDisk[$1] }.prefix(1)))
-}
+      .diskBalance.headed("A key is stored only on its replicas"),
+      """
+      After n\(joiner) joined, the other members must drop the keys of which they are no longer replicas. All \
+      disks together may hold at most \(Self.maxDiskPercentAfterJoin) % of what they held before, but they hold \
+      \(percent) %.
+      """, at: Array(trial.nodes.sorted { trial.bytesOnDisk[$0] > trial.bytesOnDisk[$1] }.prefix(1)))
+  }
 }

@@ -14,7 +14,8 @@ final class StoreChecker: ReplyChecker {
   var repairingRead: Int?
   private let concurrency: VersionedStore.Concurrency
 
-  init(_ trial: Trial, keys: [String], _ concurrency: VersionedStore.Concurrency, _ viewService: ViewService) {
+  init(_ trial: Trial, keys: [String], _ concurrency: VersionedStore.Concurrency, _ viewService: ViewService)
+  {
     self.trial = trial
     self.concurrency = concurrency
     self.viewService = viewService
@@ -37,8 +38,10 @@ final class StoreChecker: ReplyChecker {
       histories[key].reads.append(read)
       if !attempt.isLate, trial.judgesAfterAnswer() { try blaming(in: attempt.request, checkHistories) }
     case (.stored, .write(let index)):
-      histories[key].writes[index].acknowledgedMicroseconds = min(time, histories[key].writes[index].acknowledgedMicroseconds ?? time)
-    case (.failed, .write(let index)): histories[key].writes[index].hasFailed = !histories[key].writes[index].isRepeated
+      histories[key].writes[index].acknowledgedMicroseconds = min(
+        time, histories[key].writes[index].acknowledgedMicroseconds ?? time)
+    case (.failed, .write(let index)):
+      histories[key].writes[index].hasFailed = !histories[key].writes[index].isRepeated
     case (.failed, .read), (.unknown, .write): return
     default:
       throw violation(
@@ -88,7 +91,9 @@ final class StoreChecker: ReplyChecker {
   }
 
   /// A violation in the handling of an operation, if there is one to point at.
-  func violation(_ requirement: Requirement, _ seen: Text, of operation: ClientOperation<StoreOperation>?) -> Violation {
+  func violation(_ requirement: Requirement, _ seen: Text, of operation: ClientOperation<StoreOperation>?)
+    -> Violation
+  {
     violation(requirement, seen, about: operation?.details.body.subjects ?? [], in: operation?.attempts.last)
   }
 

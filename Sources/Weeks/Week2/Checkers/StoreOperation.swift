@@ -37,4 +37,3 @@ enum StoreAnswer: Equatable {
     }
   }
 }
-

@@ -14,7 +14,8 @@ final class CartClient: Workload {
 
   /// Merges versions, and changes the result.
   func change(_ parents: [Int], add added: [String] = [], remove removed: [String] = []) throws {
-    try checker.check(ask(parents, add: added, remove: removed), merging: parents, added: added, removed: removed)
+    try checker.check(
+      ask(parents, add: added, remove: removed), merging: parents, added: added, removed: removed)
   }
 
   /// Merges the same versions in several ways.
@@ -28,9 +29,13 @@ final class CartClient: Workload {
     try checker.requireSame(first, merging: parents, grouped: ask([right.version, left.version]))
   }
 
-  private func ask(_ parents: [Int], add added: [String] = [], remove removed: [String] = []) throws -> CartReply {
+  private func ask(_ parents: [Int], add added: [String] = [], remove removed: [String] = []) throws
+    -> CartReply
+  {
     let request = trial.send(CartRequest.change(parents, add: added, remove: removed), to: 1)
-    guard let reply: CartReply = try request.awaitReply(withinMilliseconds: 10), let time = request.replyMicroseconds else {
+    guard let reply: CartReply = try request.awaitReply(withinMilliseconds: 10),
+      let time = request.replyMicroseconds
+    else {
       throw NotExercised("the probe did not reply")
     }
     checker.replyMicroseconds = time

@@ -32,7 +32,9 @@ struct ClockProbe {
 
   private func ask(_ question: ClockRequest) throws -> ClockReply {
     let request = trial.send(question, to: trial.choices.next(in: trial.nodes))
-    guard let reply: ClockReply = try request.awaitReply(withinMilliseconds: 10) else { throw NotExercised("the queried node is down") }
+    guard let reply: ClockReply = try request.awaitReply(withinMilliseconds: 10) else {
+      throw NotExercised("the queried node is down")
+    }
     return reply
   }
 }

@@ -54,11 +54,15 @@ final class ManyKeys {
       let version = StoreVersion(WriteID(client: client, number: count), value)
       writes[number] = version
       let body = StoreRequest.put(key(number), version, .none, isSloppy ? .sloppy(quorum) : .strict(quorum))
-      open.append(trial.send(body, to: nodes[number % nodes.count], client: client, afterMicroseconds: open.count * 200))
+      open.append(
+        trial.send(body, to: nodes[number % nodes.count], client: client, afterMicroseconds: open.count * 200)
+      )
     }
     let limit = keys.count / 5 + StoreBounds.answerMilliseconds
-    _ = try trial.advance(until: { open.allSatisfy(\.isAnswered) }, withinMilliseconds: limit, stepMilliseconds: 200)
-    try ManyKeysChecker().requireStored(Array(zip(keys.map(key), open)), quorum: quorum, isSloppy: isSloppy, through: nodes)
+    _ = try trial.advance(
+      until: { open.allSatisfy(\.isAnswered) }, withinMilliseconds: limit, stepMilliseconds: 200)
+    try ManyKeysChecker().requireStored(
+      Array(zip(keys.map(key), open)), quorum: quorum, isSloppy: isSloppy, through: nodes)
   }
 
   /// Reads some of the keys that were written.
@@ -76,7 +80,8 @@ final class ManyKeys {
     for number in keys {
       let request = trial.send(StoreRequest.get(key(number), .strict(quorum)), to: node, client: client)
       let reply: StoreReply? = try request.awaitReply(withinMilliseconds: StoreBounds.answerMilliseconds)
-      try ManyKeysChecker().requireNewest(writes[number], of: key(number), in: reply, to: request, quorum: quorum, citing: requirement)
+      try ManyKeysChecker().requireNewest(
+        writes[number], of: key(number), in: reply, to: request, quorum: quorum, citing: requirement)
     }
   }
 }

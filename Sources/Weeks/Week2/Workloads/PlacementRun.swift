@@ -84,7 +84,7 @@ final class PlacementRun: Workload {
       }
       owners += found
     }
-try checker.requireOwners(owners, among: members(at: node), at: node)
+    try checker.requireOwners(owners, among: members(at: node), at: node)
     return owners.map { $0?.number ?? 0 }
   }
 
@@ -93,13 +93,14 @@ try checker.requireOwners(owners, among: members(at: node), at: node)
     guard case .preferenceLists(let lists) = try ask(.preferenceLists(keys, count: count), at: node),
       lists.count == keys.count
     else { throw LabError("a probe did not return the preference lists") }
-try checker.requireLists(lists, count: count, among: members(at: node), at: node)
+    try checker.requireLists(lists, count: count, among: members(at: node), at: node)
     return lists.map { $0.map(\.number) }
   }
 
   private func ask(_ question: PlacementRequest, at node: Int) throws -> PlacementReply {
     trial.extraWork += question.work
-    guard let reply: PlacementReply = try trial.send(question, to: node).awaitReply(withinMilliseconds: 10) else {
+    guard let reply: PlacementReply = try trial.send(question, to: node).awaitReply(withinMilliseconds: 10)
+    else {
       throw NotExercised("n\(node) did not reply")
     }
     return reply

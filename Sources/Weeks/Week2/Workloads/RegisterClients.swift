@@ -9,7 +9,6 @@ import Workloads
 final class RegisterClients: ClientWorkload {
   enum Kind { case get, put }
 
-
   /// An operation's details are its index in the history.
   let pool: ClientPool<Int>
   let checker: RegisterChecker
@@ -80,7 +79,8 @@ final class RegisterClients: ClientWorkload {
     let start = trial.nowMilliseconds
     let (request, succeeded) = try perform(kind, key, through: node)
     let elapsed = trial.nowMilliseconds - start
-    try checker.requireSuccess(succeeded, of: kind, names[key], afterMilliseconds: elapsed, in: request, when: why())
+    try checker.requireSuccess(
+      succeeded, of: kind, names[key], afterMilliseconds: elapsed, in: request, when: why())
   }
 
   /// Requires that an operation does not succeed.
@@ -89,7 +89,9 @@ final class RegisterClients: ClientWorkload {
     if succeeded { throw checker.unexpectedSuccess(of: kind, names[key], in: request, when: why()) }
   }
 
-  private func perform(_ kind: Kind, _ key: Int, through node: Int) throws -> (request: SentRequest, succeeded: Bool) {
+  private func perform(_ kind: Kind, _ key: Int, through node: Int) throws -> (
+    request: SentRequest, succeeded: Bool
+  ) {
     let operation = send(kind, key, by: 0, through: node)
     _ = try awaitReply(to: operation)
     return (operation.attempts[0], trial.clientOperations[operation.details].output != nil)
@@ -185,7 +187,8 @@ final class RegisterClients: ClientWorkload {
       input = value.map { .put(name, $0) } ?? .delete(name)
     }
     let operation = pool.begin(trial.clientOperations.count, sending: body, to: node, by: number)
-    trial.clientOperations.append(Operation(id: operation.details, client: number + 1, call: trial.nextInstant, input: input))
+    trial.clientOperations.append(
+      Operation(id: operation.details, client: number + 1, call: trial.nextInstant, input: input))
     return operation
   }
 

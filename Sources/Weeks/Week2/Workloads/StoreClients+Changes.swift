@@ -48,7 +48,7 @@ extension StoreClients {
         return service.isSettled || trial.nowMilliseconds - calmSince > StoreBounds.settleMilliseconds
       }, withinMilliseconds: 120_000)
     guard isSettled, service.isSettled else {
-throw ViewChecker().notSettled(service)
+      throw ViewChecker().notSettled(service)
     }
   }
 }

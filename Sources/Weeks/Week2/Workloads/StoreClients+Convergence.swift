@@ -26,7 +26,7 @@ extension StoreClients {
         replicas.append(
           Convergence.Replica(node: NodeID(holder), values: words.isEmpty ? [:] : [name(of: key): words]))
       }
-try checker.requireConvergence(of: key, replicas)
+      try checker.requireConvergence(of: key, replicas)
     }
     try checker.checkHistories()
   }

@@ -49,6 +49,6 @@ extension StoreClients {
       return true
     }
     guard sends.allSatisfy({ trial.hits(of: $0) == 0 }) else { return }
-throw checker.noComparison(of: key, among: holders)
+    throw checker.noComparison(of: key, among: holders)
   }
 }

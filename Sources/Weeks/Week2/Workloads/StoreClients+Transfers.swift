@@ -21,6 +21,6 @@ extension StoreClients {
     trial.heal()
     try trial.advance(milliseconds: StoreBounds.agreementMilliseconds)
     try trial.weighDisks()
-try checker.requireDroppedCopies(afterJoinOf: joiner, bytesBefore: before)
+    try checker.requireDroppedCopies(afterJoinOf: joiner, bytesBefore: before)
   }
 }

@@ -44,7 +44,8 @@ final class StoreClients: ClientWorkload {
     pool = ClientPool(trial, clients: count, timeoutMilliseconds: StoreBounds.answerMilliseconds)
     for index in 0..<behaviour.oneTimeClients { pool.restsUntil[behaviour.clients + index] = 100 * index }
     self.behaviour = behaviour
-    checker = StoreChecker(trial, keys: Swarm(trial).storeKeys(count: behaviour.keys), behaviour.concurrency, viewService)
+    checker = StoreChecker(
+      trial, keys: Swarm(trial).storeKeys(count: behaviour.keys), behaviour.concurrency, viewService)
     clients = Array(repeating: Client(), count: count)
     reachable = Array(trial.nodes)
   }
@@ -77,7 +78,8 @@ final class StoreClients: ClientWorkload {
     let goal = succeeded + count
     let isDone = try work(until: { succeeded >= goal }, withinMilliseconds: limit)
     guard !isDone else { return }
-    throw checker.tooFewSuccesses(count - goal + succeeded, of: count, withinMilliseconds: limit, waiting: pool.openOperations)
+    throw checker.tooFewSuccesses(
+      count - goal + succeeded, of: count, withinMilliseconds: limit, waiting: pool.openOperations)
   }
 
   /// Like `work(until:withinMilliseconds:)`, for a condition that depends on the time.
@@ -147,7 +149,9 @@ final class StoreClients: ClientWorkload {
   ) throws {
     let node = node ?? trial.choices.element(of: reachable)
     let quorum = quorum ?? quorums(of: key).read
-    try requireSuccess(of: checker.reading(key, node, quorum, isSloppy: behaviour.isSloppy), nodes: nodes ?? replicas) {
+    try requireSuccess(
+      of: checker.reading(key, node, quorum, isSloppy: behaviour.isSloppy), nodes: nodes ?? replicas
+    ) {
       try read(key, by: client, through: node, quorum: quorum)
     }
   }
@@ -159,7 +163,9 @@ final class StoreClients: ClientWorkload {
   ) throws {
     let node = node ?? trial.choices.element(of: reachable)
     let quorum = quorum ?? quorums(of: key).write
-    try requireSuccess(of: checker.writing(key, node, quorum, isSloppy: behaviour.isSloppy), nodes: nodes ?? replicas) {
+    try requireSuccess(
+      of: checker.writing(key, node, quorum, isSloppy: behaviour.isSloppy), nodes: nodes ?? replicas
+    ) {
       try write(key, by: client, through: node, quorum: quorum, deletes: deletes)
     }
   }
@@ -176,7 +182,8 @@ final class StoreClients: ClientWorkload {
     let operations = pool.openOperations
     try settle()
     for operation in operations {
-      try checker.requireSuccess(clients[operation.details.sender].answer, of: operation, oneOf: operations.count)
+      try checker.requireSuccess(
+        clients[operation.details.sender].answer, of: operation, oneOf: operations.count)
     }
   }
 
@@ -194,20 +201,25 @@ final class StoreClients: ClientWorkload {
   /// Requires a read not to succeed, because only so many nodes are reachable.
   func forbidRead(_ key: Int, by client: Int, through node: Int, quorum: Int, nodes: Int) throws {
     let answer = try read(key, by: client, through: node, quorum: quorum)
-    try checker.requireFailure(answer, of: checker.reading(key, node, quorum, isSloppy: behaviour.isSloppy), nodes: nodes)
+    try checker.requireFailure(
+      answer, of: checker.reading(key, node, quorum, isSloppy: behaviour.isSloppy), nodes: nodes)
   }
 
   /// Requires a write not to succeed, because only so many nodes are reachable.
   func forbidWrite(_ key: Int, by client: Int, through node: Int, quorum: Int, nodes: Int) throws {
     let answer = try write(key, by: client, through: node, quorum: quorum)
-    try checker.requireFailure(answer, of: checker.writing(key, node, quorum, isSloppy: behaviour.isSloppy), nodes: nodes)
+    try checker.requireFailure(
+      answer, of: checker.writing(key, node, quorum, isSloppy: behaviour.isSloppy), nodes: nodes)
   }
 
   @discardableResult
-  private func requireSuccess(of request: @autoclosure () -> Text, nodes: Int, _ perform: () throws -> StoreAnswer) throws -> StoreAnswer {
+  private func requireSuccess(
+    of request: @autoclosure () -> Text, nodes: Int, _ perform: () throws -> StoreAnswer
+  ) throws -> StoreAnswer {
     let start = trial.nowMilliseconds
     let answer = try perform()
-    try checker.requireSuccess(answer, of: request(), afterMilliseconds: trial.nowMilliseconds - start, nodes: nodes)
+    try checker.requireSuccess(
+      answer, of: request(), afterMilliseconds: trial.nowMilliseconds - start, nodes: nodes)
     return answer
   }
 
@@ -252,7 +264,9 @@ final class StoreClients: ClientWorkload {
 
   private func send(_ details: StoreOperation, through node: Int) {
     checker.latest = pool.begin(details, sending: details.body, to: node, by: details.sender)
-    if case .write(let index) = details.kind { checker.histories[details.key].writes[index].node = NodeID(node) }
+    if case .write(let index) = details.kind {
+      checker.histories[details.key].writes[index].node = NodeID(node)
+    }
   }
 
   // MARK: Replies
@@ -263,7 +277,9 @@ final class StoreClients: ClientWorkload {
     case .found(let versions, let context):
       succeeded += 1
       clients[client].answer = .found(versions)
-      clients[client].contexts[attempt.details.key] = (histories[attempt.details.key].reads.count - 1, context)
+      clients[client].contexts[attempt.details.key] = (
+        histories[attempt.details.key].reads.count - 1, context
+      )
     case .stored:
       succeeded += 1
       clients[client].answer = .stored
@@ -285,7 +301,8 @@ final class StoreClients: ClientWorkload {
     else { return }
     let up = reachable.filter { trial.isUp[$0] }
     guard
-      let node = trial.isComposed ? trial.choices.shuffled(up).first : up.first(where: { $0 != operation.attempts.last?.node })
+      let node = trial.isComposed
+        ? trial.choices.shuffled(up).first : up.first(where: { $0 != operation.attempts.last?.node })
     else { return }
     checker.histories[details.key].writes[place].isRepeated = true
     send(details, through: node)
@@ -372,7 +389,9 @@ final class StoreClients: ClientWorkload {
   }
 
   private func awaitReplicas(of key: String, _ request: SentRequest) throws -> [Int] {
-    guard let reply: StoreReply = try request.awaitReply(withinMilliseconds: 10) else { throw NotExercised("n\(request.node) did not reply") }
+    guard let reply: StoreReply = try request.awaitReply(withinMilliseconds: 10) else {
+      throw NotExercised("n\(request.node) did not reply")
+    }
     return try checker.replicas(of: key, in: reply, from: request.node)
   }
 }

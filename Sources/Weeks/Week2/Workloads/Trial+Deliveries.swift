@@ -5,7 +5,9 @@ extension Trial {
   func deliversMessage(to node: Int, during body: () throws -> Void) rethrows -> Bool {
     var isDelivered = false
     try observe(.everything) { event in
-      if case .received(let message) = event.kind, message.to == node, message.from != node { isDelivered = true }
+      if case .received(let message) = event.kind, message.to == node, message.from != node {
+        isDelivered = true
+      }
     } during: {
       try body()
     }

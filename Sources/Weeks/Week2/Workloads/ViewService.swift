@@ -150,7 +150,7 @@ final class ViewService {
   }
 
   private func take(_ reply: StoreReply, from node: Int) throws {
-try ViewChecker().requireSettled(reply, view: number, from: node)
+    try ViewChecker().requireSettled(reply, view: number, from: node)
     settled.insert(node)
     if repeatsOldViews { repeatPreviousView(to: node) }
   }
@@ -161,4 +161,3 @@ try ViewChecker().requireSettled(reply, view: number, from: node)
     trial.send(StoreRequest.view(views[0]), to: node, client: Self.client, isStep: true)
   }
 }
-

@@ -45,7 +45,8 @@ final class AccountChecker: ReplyChecker, ServiceChecker {
     self.isFaultFree = isFaultFree
     checksFreshness = isFaultFree
     rebuilds = RebuildChecker(trial)
-    prober = Prober(trial, client: AccountClients.clientCount + 1, timeoutMilliseconds: AccountBounds.answerMilliseconds)
+    prober = Prober(
+      trial, client: AccountClients.clientCount + 1, timeoutMilliseconds: AccountBounds.answerMilliseconds)
   }
 
   // MARK: The store and the post office
@@ -68,7 +69,8 @@ final class AccountChecker: ReplyChecker, ServiceChecker {
     let boot = trial.boots[node]
     switch output {
     case .appended(let event, _):
-      try rules.noteAppended(event.record.command, account: event.account, cents: event.record.centsBySchema2, time: milliseconds)
+      try rules.noteAppended(
+        event.record.command, account: event.account, cents: event.record.centsBySchema2, time: milliseconds)
       reads.note(event.account, upTo: event.version, by: node, boot: boot)
     case .read(let account, let version, let count, _):
       try reads.judge(account, after: version, by: node, boot: boot, isJudged: isFaultFree)
@@ -85,7 +87,10 @@ final class AccountChecker: ReplyChecker, ServiceChecker {
     if output.isNew { try rules.noteLetter(account: letter.account, version: letter.version) }
     guard isFaultFree else { return }
     let key = "\(output.sender) \(trial.boots[output.sender.number]) \(letter.account)/\(letter.version)"
-    guard let first = letterRequests[key] else { return letterRequests[key] = milliseconds }
+    guard let first = letterRequests[key] else {
+      letterRequests[key] = milliseconds
+      return
+    }
     // A design may request a letter when it writes the event, and once more when it reads it.
     try require(
       milliseconds - first <= AccountBounds.freshMilliseconds, .replayDoesNotResendLetters,
@@ -102,8 +107,10 @@ final class AccountChecker: ReplyChecker, ServiceChecker {
     if reported[attempt.node]?.boot != attempt.boot { reported[attempt.node] = Reported(boot: attempt.boot) }
     switch request {
     case .command(_, let account, _), .balance(let account, _):
-      before[attempt.number] = Before(reported: reported[attempt.node]?.versions[account] ?? 0, version: rules.version(of: account))
-    case .total, .rebuild: before[attempt.number] = Before(reported: reported[attempt.node]?.position ?? 0, version: 0)
+      before[attempt.number] = Before(
+        reported: reported[attempt.node]?.versions[account] ?? 0, version: rules.version(of: account))
+    case .total, .rebuild:
+      before[attempt.number] = Before(reported: reported[attempt.node]?.position ?? 0, version: 0)
     }
   }
 
@@ -120,15 +127,21 @@ final class AccountChecker: ReplyChecker, ServiceChecker {
     // An answer must include every event that is older than this.
     let freshMilliseconds = request.sentMilliseconds - AccountBounds.freshMilliseconds
     switch (attempt.details, reply) {
-    case (.command(_, _, let id), .done(let version)): try require(rules.checkDone(id, version: version), at: nodes)
+    case (.command(_, _, let id), .done(let version)):
+      try require(rules.checkDone(id, version: version), at: nodes)
     case (.command(.withdraw, _, let id), .insufficient):
       try require(rules.checkInsufficient(id, sinceVersion: before.version), at: nodes)
-      if !attempt.isLate, attempt.operation.attempts.count == 1 { try require(rules.checkNotApplied(id), at: nodes) }
+      if !attempt.isLate, attempt.operation.attempts.count == 1 {
+        try require(rules.checkNotApplied(id), at: nodes)
+      }
     case (.balance(let account, let wanted), .balance(let cents, let version)):
-      try require(rules.checkBalance(account, cents: cents, version: version, wanted: wanted, known: before.reported), at: nodes)
+      try require(
+        rules.checkBalance(account, cents: cents, version: version, wanted: wanted, known: before.reported),
+        at: nodes)
       guard !attempt.isLate else { return }
       noteReport(to: request) { $0.versions[account] = max(version, $0.versions[account] ?? 0) }
-      checkFreshness(version, atLeast: rules.version(of: account, at: freshMilliseconds), of: account, request)
+      checkFreshness(
+        version, atLeast: rules.version(of: account, at: freshMilliseconds), of: account, request)
     case (.total, .total(let cents, let position)):
       try require(rules.checkTotal(cents: cents, position: position, known: before.reported), at: nodes)
       guard !attempt.isLate else { return }
@@ -136,12 +149,15 @@ final class AccountChecker: ReplyChecker, ServiceChecker {
       checkFreshness(position, atLeast: rules.position(at: freshMilliseconds), of: nil, request)
     default:
       throw invalidReply(
-        ServiceWords.quoted(reply), to: ServiceWords.action(attempt.details), at: attempt.node, about: attempt.details.subjects)
+        ServiceWords.quoted(reply), to: ServiceWords.action(attempt.details), at: attempt.node,
+        about: attempt.details.subjects)
     }
   }
 
   func check(overdue attempt: Attempt<AccountRequest>) throws {
-    if isFaultFree { throw unanswered(attempt.operation, withinMilliseconds: AccountBounds.answerMilliseconds) }
+    if isFaultFree {
+      throw unanswered(attempt.operation, withinMilliseconds: AccountBounds.answerMilliseconds)
+    }
   }
 
   func unanswered(_ operation: ClientOperation<AccountRequest>, withinMilliseconds limit: Int) -> Violation {
@@ -153,10 +169,13 @@ final class AccountChecker: ReplyChecker, ServiceChecker {
   }
 
   /// Waits for the reply to a command whose account has one event, in a store with many others.
-  func requireAnswer(to command: ClientOperation<AccountRequest>, at node: Int, besideEvents count: Int) throws {
+  func requireAnswer(to command: ClientOperation<AccountRequest>, at node: Int, besideEvents count: Int)
+    throws
+  {
     let limit = AccountBounds.answerMilliseconds
     try require(
-      trial.advance(until: { !command.isOpen }, withinMilliseconds: limit), .commandsDoNotWaitForTheProjection,
+      trial.advance(until: { !command.isOpen }, withinMilliseconds: limit),
+      .commandsDoNotWaitForTheProjection,
       """
       A command must be answered within \(limit) ms. n\(node) did not answer a withdrawal from an \
       account with one event, in a store with \(count) events of other accounts.
@@ -173,9 +192,12 @@ final class AccountChecker: ReplyChecker, ServiceChecker {
     reported[request.node] = state
   }
 
-  private func checkFreshness(_ number: Int, atLeast minimum: Int, of account: String?, _ request: SentRequest) {
+  private func checkFreshness(
+    _ number: Int, atLeast minimum: Int, of account: String?, _ request: SentRequest
+  ) {
     // A node that has just started may still be reading what it has missed.
-    let hasCaughtUp = startMilliseconds[request.node] ?? 0 <= request.sentMilliseconds - AccountBounds.freshMilliseconds
+    let hasCaughtUp =
+      startMilliseconds[request.node] ?? 0 <= request.sentMilliseconds - AccountBounds.freshMilliseconds
     guard checksFreshness, staleAnswer == nil, number < minimum, hasCaughtUp else { return }
     let seen: Text =
       if let account {
@@ -189,7 +211,8 @@ final class AccountChecker: ReplyChecker, ServiceChecker {
         had reached position \(minimum) at least \(AccountBounds.freshMilliseconds) ms before the query.
         """
       }
-    staleAnswer = violation(.queryResultsAreFresh, seen, about: account.map { [Subject(.account, $0)] } ?? [], in: request)
+    staleAnswer = violation(
+      .queryResultsAreFresh, seen, about: account.map { [Subject(.account, $0)] } ?? [], in: request)
   }
 
   // MARK: Goals
@@ -201,14 +224,17 @@ final class AccountChecker: ReplyChecker, ServiceChecker {
   }
 
   /// Asks each node for every balance and for the total. Until `deadline`, a node may still be backing off from the store.
-  func requireCorrectProjections(of accounts: ArraySlice<String>, untilMilliseconds deadline: Int = 0) throws {
+  func requireCorrectProjections(of accounts: ArraySlice<String>, untilMilliseconds deadline: Int = 0) throws
+  {
     for node in AccountClients.services {
       for account in accounts {
         let wanted = rules.version(of: account)
         let reply: AccountReply = try prober.ask(
-          AccountRequest.balance(account: account, atLeastVersion: wanted), at: node, untilMilliseconds: deadline)
+          AccountRequest.balance(account: account, atLeastVersion: wanted), at: node,
+          untilMilliseconds: deadline)
         guard case .balance(let cents, let version) = reply else { throw invalidBalance(reply, at: node) }
-        try require(rules.checkBalance(account, cents: cents, version: version, wanted: wanted, known: 0), at: [node])
+        try require(
+          rules.checkBalance(account, cents: cents, version: version, wanted: wanted, known: 0), at: [node])
       }
       let reply: AccountReply = try prober.ask(AccountRequest.total, at: node, untilMilliseconds: deadline)
       guard case .total(let cents, let position) = reply else { throw invalidBalance(reply, at: node) }
@@ -218,7 +244,8 @@ final class AccountChecker: ReplyChecker, ServiceChecker {
 
   private func invalidBalance(_ reply: AccountReply, at node: Int) -> Violation {
     violation(
-      .answerFitsTheRequest, "n\(node) answered a balance query with \(ServiceWords.quoted(reply)), which is not a valid reply to it.",
+      .answerFitsTheRequest,
+      "n\(node) answered a balance query with \(ServiceWords.quoted(reply)), which is not a valid reply to it.",
       at: [node])
   }
 }

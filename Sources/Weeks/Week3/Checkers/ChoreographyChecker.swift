@@ -21,7 +21,9 @@ final class ChoreographyChecker: RunChecker {
 
     /// Whether it must complete if there are no faults.
     var mustComplete: Bool {
-      let isTooSlow = slow.contains { $0.key != .shipping && $0.value > ChoreographyBounds.patienceMilliseconds }
+      let isTooSlow = slow.contains {
+        $0.key != .shipping && $0.value > ChoreographyBounds.patienceMilliseconds
+      }
       return refused == nil && !isCancelledByUser && !isTooSlow
     }
   }
@@ -57,7 +59,9 @@ final class ChoreographyChecker: RunChecker {
     case .output(let body):
       if let effect = try? SagaEffect(wireBytes: body) {
         try blaming(nodes(of: effect.action.step)) { try check(effect, at: event.milliseconds) }
-      } else if case .appended(let record, _)? = try? LogNews(wireBytes: body), let appended = StepEvent(record) {
+      } else if case .appended(let record, _)? = try? LogNews(wireBytes: body),
+        let appended = StepEvent(record)
+      {
         try blaming(nodes(of: appended.step)) { try check(published: appended) }
       }
     default: break
@@ -67,7 +71,8 @@ final class ChoreographyChecker: RunChecker {
   private func check(_ effect: SagaEffect, at milliseconds: Int) throws {
     let action = effect.action
     try rules.note(
-      SagaRules.Effect(effect.kind), step: Self.steps.firstIndex(of: action.step) ?? 0, saga: action.saga, order: action.order)
+      SagaRules.Effect(effect.kind), step: Self.steps.firstIndex(of: action.step) ?? 0, saga: action.saga,
+      order: action.order)
     guard isFaultFree, action.step == .shipping, effect.kind == .begun,
       let cancelledAt = feed.appendedAtMilliseconds[StepEvent.cancelled(.order, order: action.order).value]
     else { return }
@@ -87,7 +92,9 @@ final class ChoreographyChecker: RunChecker {
     case .cancelled(.payment, _): outcome = .cancelled
     default: return
     }
-    try rules.checkTold(completed: outcome == .completed, order: event.order).citing(.publishedOutcomesMatchTheSteps).get()
+    try rules.checkTold(completed: outcome == .completed, order: event.order).citing(
+      .publishedOutcomesMatchTheSteps
+    ).get()
     for index in orders.indices where orders[index].id == event.order { orders[index].outcome = outcome }
   }
 
@@ -122,5 +129,7 @@ final class ChoreographyChecker: RunChecker {
   }
 
   /// The student's service for a step, then its participant.
-  private func nodes(of step: SagaStep) -> [Int] { [step.participant.number + Self.steps.count, step.participant.number] }
+  private func nodes(of step: SagaStep) -> [Int] {
+    [step.participant.number + Self.steps.count, step.participant.number]
+  }
 }

@@ -77,7 +77,8 @@ final class ConsumerChecker: ServiceChecker {
     }
     guard let lag = state.lags.first else { return }
     throw violation(
-      .consumerCatchesUp, "The consumer still lags \(limit) ms after the last event. " + lag.text, expected: lag.expected,
+      .consumerCatchesUp, "The consumer still lags \(limit) ms after the last event. " + lag.text,
+      expected: lag.expected,
       about: lag.subjects)
   }
 
@@ -92,18 +93,24 @@ final class ConsumerChecker: ServiceChecker {
     }
     for group in service.groups {
       let reply: LogReply = try prober.ask(LogRequest.committed(group), at: NodeID.log.number)
-      guard case .offsets(let offsets) = reply else { throw LabError("the log sent an unexpected reply: \(reply)") }
+      guard case .offsets(let offsets) = reply else {
+        throw LabError("the log sent an unexpected reply: \(reply)")
+      }
       for (number, records) in records[group.topic, default: []].enumerated() {
         if let last = records.last, let committed = offsets[number] {
           try requireCommit(committed, of: group, inPartition: number, endingAt: last.offset)
         }
-        if let lag = ConsumerLag(group, partition: number, records: records, committed: offsets[number]) { state.lags.append(lag) }
+        if let lag = ConsumerLag(group, partition: number, records: records, committed: offsets[number]) {
+          state.lags.append(lag)
+        }
       }
     }
     return state
   }
 
-  private func requireCommit(_ committed: Int, of group: ConsumerGroup, inPartition number: Int, endingAt last: Int) throws {
+  private func requireCommit(
+    _ committed: Int, of group: ConsumerGroup, inPartition number: Int, endingAt last: Int
+  ) throws {
     let partition = Partition(group.topic, number)
     try require(
       committed <= last + 1,
@@ -153,9 +160,12 @@ final class ConsumerChecker: ServiceChecker {
       }, totals: state.totals)
   }
 
-  private func payments(_ orders: [PlacedOrder], ended: Set<String>, _ transfers: [Transfer], isComplete: Bool) -> Verdict {
+  private func payments(
+    _ orders: [PlacedOrder], ended: Set<String>, _ transfers: [Transfer], isComplete: Bool
+  ) -> Verdict {
     OrderPayments().check(
       orders.map { .init(id: $0.id, user: $0.user, cents: $0.cents, isOver: ended.contains($0.id)) },
-      transfers.map { .init(id: $0.id, order: $0.order, user: $0.user, cents: $0.cents) }, isComplete: isComplete)
+      transfers.map { .init(id: $0.id, order: $0.order, user: $0.user, cents: $0.cents) },
+      isComplete: isComplete)
   }
 }

@@ -45,7 +45,8 @@ final class DispatchChecker: ServiceChecker {
     receivedRejections.mergesOverlappingAttempts = trial.isComposed
     // By the time that the last rejection arrives, the service may have made two more attempts.
     rules = ParcelRules(
-      leastAttempts: DispatchBounds.leastAttempts, mostAttempts: isFaultFree ? DispatchBounds.mostAttempts + 2 : nil,
+      leastAttempts: DispatchBounds.leastAttempts,
+      mostAttempts: isFaultFree ? DispatchBounds.mostAttempts + 2 : nil,
       mayHearTwice: !isFaultFree)
   }
 
@@ -113,7 +114,8 @@ final class DispatchChecker: ServiceChecker {
       try require(
         time - since <= graceMilliseconds * 1_000,
         .onlyHeldBackParcelsAreDeadLettered.headed(
-          "Held-back parcels wait for a redrive", rule: "Held-back parcels must not go to the carrier before a redrive."),
+          "Held-back parcels wait for a redrive",
+          rule: "Held-back parcels must not go to the carrier before a redrive."),
         """
         n\(Self.service) handed over \(parcel.id) of \(parcel.customer) \((time - since) / 1_000) ms \
         after it had reported that customer's parcels as held back.
@@ -175,9 +177,12 @@ final class DispatchChecker: ServiceChecker {
       let partition = Partition(ofCustomer: entry.key)
       let offset = sizes[partition] ?? 0
       sizes[partition] = offset + 1
-      guard violation.subjects.first == Subject(.value, entry.value), offset >= polled[partition] ?? 0 else { continue }
+      guard violation.subjects.first == Subject(.value, entry.value), offset >= polled[partition] ?? 0 else {
+        continue
+      }
       violation.seen += " n\(Self.service) never polled it: it is at offset \(offset) of \(partition)."
-      violation.subjects.insert(contentsOf: [Subject(.partition, partition), Subject(.group, ConsumerGroup.dispatch)], at: 0)
+      violation.subjects.insert(
+        contentsOf: [Subject(.partition, partition), Subject(.group, ConsumerGroup.dispatch)], at: 0)
     }
     try require(.violated(violation), at: [Self.service, DispatchClients.carrier])
   }

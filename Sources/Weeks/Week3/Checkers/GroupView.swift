@@ -44,7 +44,8 @@ struct GroupView: Checker {
     guard let most = shares.map(\.count).max(), let fewest = shares.map(\.count).min() else { return }
     try require(
       most <= fewest + 1, .partitionsAreAssignedEvenly,
-      "One member of group \(group) has \(most) partitions, but another has only \(fewest).", about: [Subject(.group, group)])
+      "One member of group \(group) has \(most) partitions, but another has only \(fewest).",
+      about: [Subject(.group, group)])
   }
 
   /// Requires a member's commit of its own partitions to be accepted.

@@ -15,7 +15,9 @@ extension LogChecker {
     throw violation(
       .requestSucceedsInTime,
       "All nodes are reachable, so a request must succeed within \(limit) ms. "
-        + (hasFailed ? "The request (\(description())) did not succeed." : "The request (\(description())) took \(elapsed) ms."),
+        + (hasFailed
+          ? "The request (\(description())) did not succeed."
+          : "The request (\(description())) took \(elapsed) ms."),
       about: request.subjects, at: [node])
   }
 
@@ -38,7 +40,8 @@ extension LogChecker {
   }
 
   /// Two requests with the same key and value are two records.
-  func requireTwoRecords(of value: String, in partition: Partition, offsets: (first: Int, second: Int)) throws {
+  func requireTwoRecords(of value: String, in partition: Partition, offsets: (first: Int, second: Int)) throws
+  {
     try require(
       offsets.second > offsets.first,
       .offsetsIncrease.headed(
@@ -52,13 +55,16 @@ extension LogChecker {
   func requireAvailablePartition(_ isServed: Bool, amongPolls count: Int, nodes: [Int]) throws {
     try require(
       isServed, .partitionsAreSpreadAcrossNodes,
-      "Only one node is down, but n\(nodes[0]) could not serve a poll of any of the \(count) partitions.", at: nodes)
+      "Only one node is down, but n\(nodes[0]) could not serve a poll of any of the \(count) partitions.",
+      at: nodes)
   }
 
   /// Requires a retention to have kept the last records and the unconsumed ones, and no others.
   ///
   /// - Returns: Whether a group has kept records from deletion.
-  func requireRetention(of partition: Partition, last: Int, from firstOffset: Int, before: [LogRecord], after: [LogRecord]) throws -> Bool {
+  func requireRetention(
+    of partition: Partition, last: Int, from firstOffset: Int, before: [LogRecord], after: [LogRecord]
+  ) throws -> Bool {
     let joined = groups.filter { $0.key.topic == partition.topic && !$0.value.joins.isEmpty }.values
     let unconsumedCounts = joined.map { group in
       let known = group.commits.filter { $0.end == .committed }.map(\.offsets) + group.fetches.map(\.offsets)
@@ -68,18 +74,22 @@ extension LogChecker {
     let unconsumed = unconsumedCounts.max() ?? 0
     let kept = before.suffix(max(last, unconsumed))
     try require(
-      after == Array(kept) && after.allSatisfy { $0.offset >= firstOffset }, .retentionKeepsExactlyTheRequiredRecords,
+      after == Array(kept) && after.allSatisfy { $0.offset >= firstOffset },
+      .retentionKeepsExactlyTheRequiredRecords,
       """
       Retention had to keep the last \(last) records of \(partition) and the \(unconsumed) that \
       a group has not consumed. It kept \(after.count) of \(before.count) records.
       """ + (after.first.map { " The first remaining offset is \($0.offset)." } ?? ""),
-      expected: kept.first.map { "the records from offset \($0.offset) on remain, and no others" } ?? "no record remains",
+      expected: kept.first.map { "the records from offset \($0.offset) on remain, and no others" }
+        ?? "no record remains",
       about: [Subject(.partition, partition)])
     return unconsumed > last
   }
 
   /// Requires a poll to have found a record that was appended after a group had joined.
-  func requireUnconsumedRecord(at offset: Int, of partition: Partition, in found: [LogRecord], group: ConsumerGroup) throws {
+  func requireUnconsumedRecord(
+    at offset: Int, of partition: Partition, in found: [LogRecord], group: ConsumerGroup
+  ) throws {
     try require(
       found.first?.offset == offset, .retentionKeepsUnconsumedRecords,
       """

@@ -36,7 +36,8 @@ final class LogChecker: ReplyChecker, ServiceChecker {
       topics[topic]?.appends.append(TopicHistory.Append(key: key, value: value, call: call))
       count = topics[topic]?.appends.count ?? 1
     case .retain(let partition, let last):
-      topics[partition.topic]?.retentions.append(TopicHistory.Retention(partition: partition.number, last: last, call: call))
+      topics[partition.topic]?.retentions.append(
+        TopicHistory.Retention(partition: partition.number, last: last, call: call))
       count = topics[partition.topic]?.retentions.count ?? 1
     case .commit(let group, let member, let generation, let offsets):
       groups[group, default: GroupHistory()].commits.append(
@@ -79,24 +80,33 @@ final class LogChecker: ReplyChecker, ServiceChecker {
     case (.records(let records, let next), .poll(let partition, let from, let limit)):
       let found = records.map { TopicHistory.Found(offset: $0.offset, key: $0.key, value: $0.value) }
       topics[partition.topic]?.polls.append(
-        TopicHistory.Poll(partition: partition.number, from: from, limit: limit, call: call, time: time, found: found, next: next))
+        TopicHistory.Poll(
+          partition: partition.number, from: from, limit: limit, call: call, time: time, found: found,
+          next: next))
     case (.assigned(let generation, let partitions), .join(let group, let member)):
       groups[group, default: GroupHistory()].joins.append(
-        GroupHistory.Join(member: member, call: call, time: time, generation: generation, partitions: partitions, witness: witness))
+        GroupHistory.Join(
+          member: member, call: call, time: time, generation: generation, partitions: partitions,
+          witness: witness))
     case (.left, .leave): break
     case (.committed, .commit(let group, _, _, _)): endCommit(in: group, .committed, attempt)
-    case (.refused(let generation), .commit(let group, _, _, _)): endCommit(in: group, .refused(generation: generation), attempt)
+    case (.refused(let generation), .commit(let group, _, _, _)):
+      endCommit(in: group, .refused(generation: generation), attempt)
     case (.offsets(let offsets), .committed(let group)):
       groups[group, default: GroupHistory()].fetches.append(
         GroupHistory.Fetch(call: call, time: time, offsets: offsets, witness: witness))
     case (.retained(let offset), .retain(let partition, _)):
       topics[partition.topic]?.retentions[index].answered = (offset, time)
     default:
-      throw invalidReply(Text(verbatim: ServiceWords.spelledOut(reply)), to: ServiceWords.words(request), at: attempt.node, about: request.subjects)
+      throw invalidReply(
+        Text(verbatim: ServiceWords.spelledOut(reply)), to: ServiceWords.words(request), at: attempt.node,
+        about: request.subjects)
     }
   }
 
-  private func endCommit(in group: ConsumerGroup, _ end: GroupHistory.Commit.End, _ attempt: Attempt<LogOperation>) {
+  private func endCommit(
+    in group: ConsumerGroup, _ end: GroupHistory.Commit.End, _ attempt: Attempt<LogOperation>
+  ) {
     groups[group]?.commits[attempt.details.index].end = end
     groups[group]?.commits[attempt.details.index].witness = attempt.request.witness
     groups[group]?.commits[attempt.details.index].time = attempt.replyMicroseconds
@@ -107,10 +117,13 @@ final class LogChecker: ReplyChecker, ServiceChecker {
     for name in Set(topics.keys).union(groups.keys.map(\.topic)).sorted() {
       let history = topics[name] ?? TopicHistory()
       let consumers = groups.filter { $0.key.topic == name }
-      let pasts = Dictionary(uniqueKeysWithValues: consumers.map { ($0.key.name, $0.value.withoutFencedCommits) })
+      let pasts = Dictionary(
+        uniqueKeysWithValues: consumers.map { ($0.key.name, $0.value.withoutFencedCommits) })
       // A wrong deletion explains the records that are missed after it, so it is reported first.
       try require(RetentionRules().check(history, named: name, groups: pasts))
-      try require(PartitionedLog(mostRepeatsPercent: maxDuplicatePercent).check(history, named: name, groups: Array(pasts.values)))
+      try require(
+        PartitionedLog(mostRepeatsPercent: maxDuplicatePercent).check(
+          history, named: name, groups: Array(pasts.values)))
       // A reused offset also looks like a deleted record, so this comes after the checks of offsets.
       try require(RetentionRules().checkDeletions(history, named: name))
       for (group, past) in consumers.sorted(by: { $0.key.name < $1.key.name }) {

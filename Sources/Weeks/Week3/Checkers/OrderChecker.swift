@@ -35,7 +35,9 @@ final class OrderChecker: ReplyChecker, ServiceChecker {
 
   /// Whether a key was used again while the first request with it was waiting for its reply.
   var hasConcurrentRetry: Bool {
-    Dictionary(grouping: requests, by: \.name).values.contains { $0.count > 1 && $0[1].call < $0[0].time ?? 0 }
+    Dictionary(grouping: requests, by: \.name).values.contains {
+      $0.count > 1 && $0[1].call < $0[0].time ?? 0
+    }
   }
 
   // MARK: Replies
@@ -43,9 +45,12 @@ final class OrderChecker: ReplyChecker, ServiceChecker {
   /// Records a request that is sent now.
   func record(_ request: OrderRequest) -> OrderOperation {
     if case .cancel(let id) = request { cancelRequests.insert(id) }
-    guard case .place(let user, let key, let order) = request else { return OrderOperation(request: request, index: 0) }
+    guard case .place(let user, let key, let order) = request else {
+      return OrderOperation(request: request, index: 0)
+    }
     requests.append(
-      IdempotentRequests.Request(name: .init(user: user, key: key), body: ServiceWords.brief(order), call: trial.nextInstant))
+      IdempotentRequests.Request(
+        name: .init(user: user, key: key), body: ServiceWords.brief(order), call: trial.nextInstant))
     return OrderOperation(request: request, index: requests.count - 1)
   }
 
@@ -65,7 +70,8 @@ final class OrderChecker: ReplyChecker, ServiceChecker {
       case (.cancelled, .cancel(let id)):
         try require(
           costs[id] != nil, .unknownOrdersCannotBeCancelled,
-          "n\(attempt.node) replied that it cancelled \(id), but no such order was placed.", about: request.subjects)
+          "n\(attempt.node) replied that it cancelled \(id), but no such order was placed.",
+          about: request.subjects)
         cancelled.insert(id)
       case (.noSuchOrder, .cancel(let id)):
         try require(
@@ -73,14 +79,17 @@ final class OrderChecker: ReplyChecker, ServiceChecker {
           "The service acknowledged order \(id), but later answered a request to cancel it with `.noSuchOrder`.",
           about: request.subjects)
       default:
-        throw invalidReply(ServiceWords.quoted(reply), to: ServiceWords.words(request), at: attempt.node, about: request.subjects)
+        throw invalidReply(
+          ServiceWords.quoted(reply), to: ServiceWords.words(request), at: attempt.node,
+          about: request.subjects)
       }
     }
   }
 
   func check(overdue attempt: Attempt<OrderOperation>) throws {
     let isExcused =
-      !isCatalogueReachable || trial.nowMicroseconds - catalogueChangeMicroseconds <= OrderBounds.answerMilliseconds * 1_000
+      !isCatalogueReachable
+      || trial.nowMicroseconds - catalogueChangeMicroseconds <= OrderBounds.answerMilliseconds * 1_000
     let request = attempt.details.request
     try require(
       isExcused, .serviceAnswersInTime,
@@ -96,7 +105,8 @@ final class OrderChecker: ReplyChecker, ServiceChecker {
       guard case .done(let first) = other.answer, first != id else { continue }
       try trial.always {
         throw violation(
-          .oneOrderPerIdempotencyKey, "\(request.name) created two orders: \(first) (\(other.body)) and \(id) (\(request.body)).",
+          .oneOrderPerIdempotencyKey,
+          "\(request.name) created two orders: \(first) (\(other.body)) and \(id) (\(request.body)).",
           about: [Subject(.key, request.name.key), Subject(.order, first), Subject(.order, id)])
       }
     }
@@ -116,11 +126,13 @@ final class OrderChecker: ReplyChecker, ServiceChecker {
         """)
     }
     let effects = orders.map {
-      IdempotentRequests.Effect(id: $0.id, name: .init(user: $0.user, key: $0.key), body: ServiceWords.brief($0.order))
+      IdempotentRequests.Effect(
+        id: $0.id, name: .init(user: $0.user, key: $0.key), body: ServiceWords.brief($0.order))
     }
     try require(IdempotentRequests().check(requests, effects: effects))
     let unpriced = orders.map(\.order.item).filter { prices[$0] == nil }
-    let replies: [PriceReply] = try prober.ask(each: unpriced.map(PriceRequest.init(item:)), at: OrderClients.catalogue)
+    let replies: [PriceReply] = try prober.ask(
+      each: unpriced.map(PriceRequest.init(item:)), at: OrderClients.catalogue)
     for (item, reply) in zip(unpriced, replies) { prices[item] = reply.cents }
     for order in orders { try check(order) }
     return orders
@@ -137,10 +149,12 @@ final class OrderChecker: ReplyChecker, ServiceChecker {
       """ + (costs[order.id].map { " The reply to the user said \($0) cents." } ?? ""), about: subjects)
     try require(
       !order.isCancelled || cancelRequests.contains(order.id), .everyCancellationWasRequested,
-      "The service lists order \(order.id) as cancelled, but no user sent a request to cancel it.", about: subjects)
+      "The service lists order \(order.id) as cancelled, but no user sent a request to cancel it.",
+      about: subjects)
     try require(
       order.isCancelled || !cancelled.contains(order.id), .acknowledgedResultsAreDurable,
-      "The service acknowledged the cancellation of \(order.id), but does not list it as cancelled.", about: [subjects[0]])
+      "The service acknowledged the cancellation of \(order.id), but does not list it as cancelled.",
+      about: [subjects[0]])
   }
 
   // MARK: The log
@@ -197,7 +211,8 @@ final class OrderChecker: ReplyChecker, ServiceChecker {
     for var order in orders {
       let isCancelled = order.isCancelled
       order.isCancelled = false
-      changes[order.id] = [OrderEvent.placed(order).value] + (isCancelled ? [OrderEvent.cancelled(id: order.id).value] : [])
+      changes[order.id] =
+        [OrderEvent.placed(order).value] + (isCancelled ? [OrderEvent.cancelled(id: order.id).value] : [])
     }
     return PublishedChanges().check(changes: changes, log: log.map { $0.map { ($0.key, $0.value) } })
   }

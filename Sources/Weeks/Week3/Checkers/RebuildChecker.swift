@@ -34,14 +34,18 @@ struct RebuildChecker: RunChecker {
     let inFlight = recentPages[request.node, default: []].filter {
       trial.nowMilliseconds - $0.milliseconds <= Self.deliveryMilliseconds
     }
-    rebuilds.append(Rebuild(request: request, eventCount: eventCount, progress: RebuildProgress(inFlight: inFlight.map(\.page))))
+    rebuilds.append(
+      Rebuild(
+        request: request, eventCount: eventCount, progress: RebuildProgress(inFlight: inFlight.map(\.page))))
   }
 
   /// Notes that a node has read a page of all events.
   mutating func note(_ page: Range<Int>, readBy node: Int, at milliseconds: Int) {
     recentPages[node]?.removeAll { milliseconds - $0.milliseconds > Self.deliveryMilliseconds }
     recentPages[node, default: []].append((page, milliseconds))
-    for index in rebuilds.indices where rebuilds[index].request.node == node { rebuilds[index].progress.add(page) }
+    for index in rebuilds.indices where rebuilds[index].request.node == node {
+      rebuilds[index].progress.add(page)
+    }
     rebuilds.removeAll { $0.request.node == node && $0.isFinished }
   }
 
@@ -50,7 +54,8 @@ struct RebuildChecker: RunChecker {
     rebuilds.removeAll { $0.request.isInterrupted }
     guard let oldest = rebuilds.first(where: { !$0.isFinished }) else { return }
     try require(
-      trial.nowMilliseconds - oldest.request.sentMilliseconds <= AccountBounds.rebuildMilliseconds, .rebuildRereadsAllEvents,
+      trial.nowMilliseconds - oldest.request.sentMilliseconds <= AccountBounds.rebuildMilliseconds,
+      .rebuildRereadsAllEvents,
       """
       n\(oldest.request.node) was asked to rebuild \(AccountBounds.rebuildMilliseconds) ms ago, when the store \
       held \(oldest.eventCount) events. Since then it has read only the first \(oldest.progress.position) of them.

@@ -50,11 +50,13 @@ final class SagaChecker: ReplyChecker, ServiceChecker {
     case (.outcome(Self.unknownOrder), .noSuchOrder): break
     case (.outcome(let id), _) where id != Self.unknownOrder && reply != .started:
       guard let index = orders.firstIndex(where: { $0.id == id }) else { return }
-      try require(rules.check(reply, about: id, isAccepted: orders[index].isAccepted, earlier: orders[index].outcome))
+      try require(
+        rules.check(reply, about: id, isAccepted: orders[index].isAccepted, earlier: orders[index].outcome))
       orders[index].outcome = reply
     default:
       throw invalidReply(
-        ServiceWords.quoted(reply), to: ServiceWords.words(request), at: attempt.node, about: request.subjects,
+        ServiceWords.quoted(reply), to: ServiceWords.words(request), at: attempt.node,
+        about: request.subjects,
         expected: request == .outcome(order: Self.unknownOrder)
           ? "the reply `.noSuchOrder`, because that order was never started" : nil)
     }
@@ -77,7 +79,9 @@ final class SagaChecker: ReplyChecker, ServiceChecker {
   /// Without faults, an order may be cancelled only if a step was refused or too slow. Checks the orders from an index on.
   func requireReasonsForCancellations(from first: Int = 0) throws {
     for order in orders[first...] where order.outcome == .cancelled {
-      let isTooSlow = order.slow.contains { $0.key != .shipping && $0.value > SagaBounds.patienceMilliseconds }
+      let isTooSlow = order.slow.contains {
+        $0.key != .shipping && $0.value > SagaBounds.patienceMilliseconds
+      }
       try require(
         order.isRefused || isTooSlow, .noSagaIsCancelledWithoutAReason,
         """
@@ -104,7 +108,8 @@ final class SagaChecker: ReplyChecker, ServiceChecker {
       ? "Order \(order.id) was neither completed nor cancelled within \(limit) ms of the start of the last order."
       : "Order \(order.id) was neither completed nor cancelled within \(limit) ms of the last fault."
     return violation(
-      .everySagaEnds, missed + " State of its steps: \(rules.words(of: order.id))." + ServiceWords.durations(order.slow),
+      .everySagaEnds,
+      missed + " State of its steps: \(rules.words(of: order.id))." + ServiceWords.durations(order.slow),
       about: [Subject(.order, order.id)])
   }
 }

@@ -103,7 +103,9 @@ struct GroupMembers {
       try view.requireGeneration(of: member, toBe: before)
     }
     try view.requireEvenShares()
-    if let former = view.former, former.hasTimedOut, !former.assignment.partitions.isEmpty { hasReassignedAfterTimeout = true }
+    if let former = view.former, former.hasTimedOut, !former.assignment.partitions.isEmpty {
+      hasReassignedAfterTimeout = true
+    }
   }
 
   /// Sends commits that must be refused, and then one that must be accepted.
@@ -114,14 +116,18 @@ struct GroupMembers {
     let generation = assignment.generation
     if let former = view.former {
       let oldGeneration = former.assignment.generation
-      try commitInvalid(former.assignment.partitions, by: former.member, in: oldGeneration, through: clients.anyBroker)
-      if oldGeneration != generation { try commitInvalid(partitions, by: member, in: oldGeneration, through: 1) }
+      try commitInvalid(
+        former.assignment.partitions, by: former.member, in: oldGeneration, through: clients.anyBroker)
+      if oldGeneration != generation {
+        try commitInvalid(partitions, by: member, in: oldGeneration, through: 1)
+      }
     }
     if testsLimits, !partitions.isEmpty {
       switch trial.choices.next(in: 0...2) {
       case 0: try commitInvalid(partitions, by: member, in: generation + 1_000, through: clients.anyBroker)
       case 1 where partitions.count < LogBounds.partitions:
-        try commitInvalid(Array(0..<LogBounds.partitions), by: member, in: generation, through: clients.anyBroker)
+        try commitInvalid(
+          Array(0..<LogBounds.partitions), by: member, in: generation, through: clients.anyBroker)
       default: try commitInvalid(partitions, by: "stranger", in: generation, through: clients.anyBroker)
       }
     }
@@ -131,11 +137,15 @@ struct GroupMembers {
   }
 
   /// A high offset shows in the next fetch if the commit takes effect anyway.
-  private func commitInvalid(_ partitions: [Int], by member: String, in generation: Int, through node: Int) throws {
+  private func commitInvalid(_ partitions: [Int], by member: String, in generation: Int, through node: Int)
+    throws
+  {
     _ = try commit(testsLimits ? 5_000 : 1, for: partitions, by: member, in: generation, through: node)
   }
 
-  private func commit(_ offset: Int, for partitions: [Int], by member: String, in generation: Int, through node: Int) throws -> LogReply {
+  private func commit(
+    _ offset: Int, for partitions: [Int], by member: String, in generation: Int, through node: Int
+  ) throws -> LogReply {
     let offsets = Dictionary(partitions.map { ($0, offset) }) { first, _ in first }
     return try clients.commit(view.group, member, generation: generation, offsets, through: node)
   }

@@ -5,7 +5,9 @@ import Workloads
 extension LogClients {
   /// Lets the clients work for a time or until a broker is down, and returns whether one is.
   func workUntilCrash(withinMilliseconds limit: Int) throws -> Bool {
-    try trial.driveClients(until: { trial.upNodes.count < trial.nodeCount }, withinMilliseconds: trial.waiting(limit)) {
+    try trial.driveClients(
+      until: { trial.upNodes.count < trial.nodeCount }, withinMilliseconds: trial.waiting(limit)
+    ) {
       try step(until: trial.nowMilliseconds + trial.moment(before: $0))
     }
   }

@@ -17,7 +17,9 @@ extension LogClients {
       let last = trial.choices.next(in: 0...3)
       let firstOffset = try retain(partition, last: last, through: anyBroker)
       let after = try poll(partition, from: 0, through: anyBroker).records
-      if try checker.requireRetention(of: partition, last: last, from: firstOffset, before: before, after: after) {
+      if try checker.requireRetention(
+        of: partition, last: last, from: firstOffset, before: before, after: after)
+      {
         isLimitedByGroup = true
       }
     }

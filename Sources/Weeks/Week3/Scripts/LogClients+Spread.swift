@@ -24,7 +24,9 @@ extension LogClients {
 
   /// Polls every partition while a node is down, and returns the unavailable ones.
   func requireSomePartitions(through node: Int) throws -> [Partition] {
-    let partitions = behaviour.topics.flatMap { topic in (0..<LogBounds.partitions).map { Partition(topic, $0) } }
+    let partitions = behaviour.topics.flatMap { topic in
+      (0..<LogBounds.partitions).map { Partition(topic, $0) }
+    }
     let polls = partitions.map { send(.poll($0, from: 0, limit: 1_000), to: node) }
     let replies = try polls.map(awaitReply)
     let available = zip(partitions, replies).filter { $1 != nil && $1 != .unknown }.map(\.0)

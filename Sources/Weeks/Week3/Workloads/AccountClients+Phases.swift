@@ -13,7 +13,9 @@ extension AccountClients {
     for _ in 0..<count {
       let account = anyAccount
       var dollars = trial.choices.next(in: 1...300)
-      if trial.choices.chance(partsPerMillion: 400_000) { dollars = -min(dollars, checker.rules.balance(of: account) / 100) }
+      if trial.choices.chance(partsPerMillion: 400_000) {
+        dollars = -min(dollars, checker.rules.balance(of: account) / 100)
+      }
       if dollars != 0 { entries.append(oldEvent(changing: account, byDollars: dollars)) }
     }
     trial.arrange(EventStoreRequest(events: entries), at: Self.store, client: Self.clientCount + 1)
@@ -38,7 +40,8 @@ extension AccountClients {
 
   private func oldEvent(changing account: String, byDollars dollars: Int) -> EventStoreRequest.Entry {
     checker.rules.noteOld(account: account, cents: dollars * 100, time: trial.nowMilliseconds)
-    return .init(account: account, record: EventRecord(schema: 1, kind: "changed", amount: dollars, command: ""))
+    return .init(
+      account: account, record: EventRecord(schema: 1, kind: "changed", amount: dollars, command: ""))
   }
 
   // MARK: Phases
@@ -47,7 +50,8 @@ extension AccountClients {
     let services = Array(Self.services)
     let provided = [Self.store, Self.post]
     let nemesis = Nemesis(
-      Swarm(trial), FaultTargets(crashable: services, crashableBetweenHandlers: provided, connected: provided + services))
+      Swarm(trial),
+      FaultTargets(crashable: services, crashableBetweenHandlers: provided, connected: provided + services))
     nemesis.preferredVictim = { [unowned self] in trial.choices.element(of: services) }
     nemesis.add("rebuild") { [unowned self] _ in rebuild(trial.choices.element(of: services)) }
     return nemesis
@@ -89,7 +93,9 @@ extension AccountClients {
     try checker.requireLetters(before: trial.nowMilliseconds + AccountBounds.settleMilliseconds)
   }
 
-  private var replyLimit: Int { checker.isFaultFree ? AccountBounds.answerMilliseconds : AccountBounds.settleMilliseconds }
+  private var replyLimit: Int {
+    checker.isFaultFree ? AccountBounds.answerMilliseconds : AccountBounds.settleMilliseconds
+  }
 
   /// Tests each node's idea of a balance to the cent, with a withdrawal of one cent too much and one of everything.
   private func withdrawEverything() throws {
@@ -115,7 +121,9 @@ extension AccountClients {
     for (index, request) in requests.enumerated() {
       let client = index % Self.clientCount
       attempt(pool.open(request, by: client), at: node)
-      if client == Self.clientCount - 1 || index == requests.count - 1 { try settle(withinMilliseconds: replyLimit) }
+      if client == Self.clientCount - 1 || index == requests.count - 1 {
+        try settle(withinMilliseconds: replyLimit)
+      }
     }
   }
 }

@@ -71,7 +71,8 @@ final class AccountClients: ClientWorkload {
     let request: AccountRequest
     if choice < mix.queryPercent {
       let version =
-        swarm.shapeHas("latest-versions") ? checker.rules.version(of: account) : knownVersions[client][account] ?? 0
+        swarm.shapeHas("latest-versions")
+        ? checker.rules.version(of: account) : knownVersions[client][account] ?? 0
       request = kind < 70 ? .balance(account: account, atLeastVersion: version) : .total
       trial.note(operation: "query")
     } else {
@@ -97,7 +98,9 @@ final class AccountClients: ClientWorkload {
     let choice = trial.choices.next(in: 0...99)
     let small = trial.choices.next(in: 1...mix.maxCents)
     let offset = trial.choices.element(of: [-1, 0, 0, small])
-    if isWithdrawal, choice >= 100 - mix.allPercent { return -max(1, checker.rules.balance(of: account) + small % 2) }
+    if isWithdrawal, choice >= 100 - mix.allPercent {
+      return -max(1, checker.rules.balance(of: account) + small % 2)
+    }
     let cents = choice < mix.largePercent ? Letter.leastCents + offset : small
     return isWithdrawal ? -cents : cents
   }
@@ -111,12 +114,18 @@ final class AccountClients: ClientWorkload {
   /// Sends it to the other node, or to the same one if that has restarted.
   private func attemptElsewhere(_ operation: ClientOperation<AccountRequest>) {
     let last = operation.attempts.last
-    let others = Self.services.filter { trial.isUp[$0] && ($0 != last?.node || trial.boots[$0] != last?.boot) }
+    let others = Self.services.filter {
+      trial.isUp[$0] && ($0 != last?.node || trial.boots[$0] != last?.boot)
+    }
     if !others.isEmpty { attempt(operation, at: trial.choices.element(of: others)) }
   }
 
   func retry(interrupted operation: ClientOperation<AccountRequest>) {
-    if abandonsRequests, !operation.attempts.isEmpty { pool.close(operation) } else { attemptElsewhere(operation) }
+    if abandonsRequests, !operation.attempts.isEmpty {
+      pool.close(operation)
+    } else {
+      attemptElsewhere(operation)
+    }
   }
 
   func retry(overdue attempt: Attempt<AccountRequest>) { attemptElsewhere(attempt.operation) }
@@ -147,7 +156,9 @@ final class AccountClients: ClientWorkload {
   func settle(withinMilliseconds limit: Int) throws {
     let end = trial.nowMilliseconds + trial.timeLimit(limit)
     while let operation = pool.clients.lazy.compactMap(pool.operation).first {
-      guard trial.nowMilliseconds < end else { throw checker.unanswered(operation, withinMilliseconds: limit) }
+      guard trial.nowMilliseconds < end else {
+        throw checker.unanswered(operation, withinMilliseconds: limit)
+      }
       try pass(milliseconds: 10)
     }
     try checker.requireFreshAnswers()
@@ -156,7 +167,8 @@ final class AccountClients: ClientWorkload {
   /// An operator asks a node to rebuild its projection.
   func rebuild(_ node: Int) {
     guard trial.isUp[node], trial.takes(.request) else { return }
-    let request = trial.send(AccountRequest.rebuild, to: node, client: Self.clientCount + 2, afterMicroseconds: 1)
+    let request = trial.send(
+      AccountRequest.rebuild, to: node, client: Self.clientCount + 2, afterMicroseconds: 1)
     trial.note(operation: "rebuild")
     checker.record(rebuild: request)
   }

@@ -71,7 +71,9 @@ final class ChoreographyClients: Workload {
     let choice = trial.choices.next(in: 0...99)
     let index = trial.choices.next(in: 0...999_999)
     guard trial.takes(.request) else { return }
-    if choice < mix.repeatsPercent, !feed.appended.isEmpty { feed.add(feed.appended[index % feed.appended.count]) }
+    if choice < mix.repeatsPercent, !feed.appended.isEmpty {
+      feed.add(feed.appended[index % feed.appended.count])
+    }
     if trial.isComposed, choice < 2 * mix.repeatsPercent, !checker.published.isEmpty {
       add(checker.published[index % checker.published.count])
     }
@@ -102,13 +104,16 @@ final class ChoreographyClients: Workload {
     }
   }
 
-  private func add(_ event: StepEvent) { feed.add(.init(topic: event.step.topic, key: event.order, value: event.value)) }
+  private func add(_ event: StepEvent) {
+    feed.add(.init(topic: event.step.topic, key: event.order, value: event.value))
+  }
 
   /// Crashes one of the services soon, often while it sends to its participant.
   func planCrashOfService() {
     let service = trial.choices.next(in: Self.services)
     if trial.choices.chance(partsPerMillion: 500_000) {
-      trial.planCrash(of: service, at: .sent, peer: service - Self.steps.count, occurrence: trial.choices.next(in: 1...4))
+      trial.planCrash(
+        of: service, at: .sent, peer: service - Self.steps.count, occurrence: trial.choices.next(in: 1...4))
     } else {
       trial.planCrash(of: service, withinNext: 12, of: [.persisted, .sent])
     }
@@ -117,7 +122,9 @@ final class ChoreographyClients: Workload {
   /// Lets users cancel about half of the orders in progress.
   func cancelSomeOrders() {
     for (index, order) in checker.orders.enumerated() where order.outcome == nil && !order.isCancelledByUser {
-      if trial.choices.chance(partsPerMillion: 500_000), trial.takes(.request) { cancellations[index] = trial.nowMilliseconds }
+      if trial.choices.chance(partsPerMillion: 500_000), trial.takes(.request) {
+        cancellations[index] = trial.nowMilliseconds
+      }
     }
   }
 
@@ -127,7 +134,8 @@ final class ChoreographyClients: Workload {
     let services = Array(Self.services)
     let provided = Array(NodeID.log.number...SagaStep.shipping.participant.number)
     let nemesis = Nemesis(
-      Swarm(trial), FaultTargets(crashable: services, crashableBetweenHandlers: provided, connected: Array(trial.nodes)))
+      Swarm(trial),
+      FaultTargets(crashable: services, crashableBetweenHandlers: provided, connected: Array(trial.nodes)))
     nemesis.preferredVictim = { [unowned self] in trial.choices.element(of: services) }
     // Six polling consumers make idle time expensive.
     nemesis.lasting.maxOutageSeconds = 60
@@ -148,14 +156,18 @@ final class ChoreographyClients: Workload {
   /// Repeats events of old orders, which must change nothing, and places new orders, which must complete.
   func audit() throws {
     try trial.restartForAudit(trial.nodes)
-    let old = trial.sample(checker.orders, each: 1) + checker.orders.filter { $0.outcome == .cancelled }.suffix(2)
+    let old =
+      trial.sample(checker.orders, each: 1) + checker.orders.filter { $0.outcome == .cancelled }.suffix(2)
     for order in old {
       add(.done(.order, order: order.id))
       // A cancellation that is repeated first would restore a lost tombstone.
-      for step in Self.steps where checker.published.contains(.done(step, order: order.id)) { add(.done(step, order: order.id)) }
+      for step in Self.steps where checker.published.contains(.done(step, order: order.id)) {
+        add(.done(step, order: order.id))
+      }
       if mix.cancelledPercent > 0, order.outcome == .completed { add(.cancelled(.order, order: order.id)) }
     }
-    try checker.checkOutcomes(faultFreeFrom: placeTwoOrders(withinMilliseconds: ChoreographyBounds.settleMilliseconds))
+    try checker.checkOutcomes(
+      faultFreeFrom: placeTwoOrders(withinMilliseconds: ChoreographyBounds.settleMilliseconds))
   }
 
   /// Places two orders and waits for their end. Returns the index of the first.

@@ -64,7 +64,8 @@ final class ConsumerClients: Workload {
     // Short steps let a script see a planned crash soon.
     let wake = trial.plannedCrashes.isEmpty ? nextEventMilliseconds : 0
     try feed.step(milliseconds: trial.moment(before: end, wake: wake), also: sendHeartbeat)
-    try checker.totalsRequests.requireAnswers(withinMilliseconds: ConsumerBounds.answerMilliseconds, in: trial)
+    try checker.totalsRequests.requireAnswers(
+      withinMilliseconds: ConsumerBounds.answerMilliseconds, in: trial)
   }
 
   private func addRandomEvent() {
@@ -74,12 +75,15 @@ final class ConsumerClients: Workload {
     let order = PlacedOrder(
       id: "o\(checker.orders.count + 1)", user: trial.choices.element(of: users), key: "",
       order: Order(
-        item: trial.choices.element(of: items), quantity: trial.choices.next(in: 1...swarm.shape("quantity", 3, or: 1, 300))),
-      cents: swarm.shapeHas("odd-prices") ? trial.choices.next(in: 1...99_999) : 100 * trial.choices.next(in: 1...3))
+        item: trial.choices.element(of: items),
+        quantity: trial.choices.next(in: 1...swarm.shape("quantity", 3, or: 1, 300))),
+      cents: swarm.shapeHas("odd-prices")
+        ? trial.choices.next(in: 1...99_999) : 100 * trial.choices.next(in: 1...3))
     let isOvertaken = trial.choices.next(in: 0...99) < mix.overtakenPercent
     guard trial.takesRequest(about: [order.user, order.order.item]) else { return }
     if trial.isComposed, index % 10 == 0, trial.isUp[service.node] {
-      checker.totalsRequests.add(trial.send(TotalsRequest(), to: service.node, client: 3, afterMicroseconds: 1), "get the totals")
+      checker.totalsRequests.add(
+        trial.send(TotalsRequest(), to: service.node, client: 3, afterMicroseconds: 1), "get the totals")
     }
     switch choice {
     case 0..<mix.repeatsPercent where !feed.appended.isEmpty:
@@ -168,7 +172,9 @@ final class ConsumerClients: Workload {
         connected: Array(trial.nodes)))
     nemesis.preferredVictim = { node }
     nemesis.add("rebalance") { [unowned self] _ in addIdleMember() }
-    nemesis.didHeal = { [unowned self] in removeIdleMember(leaving: trial.choices.chance(partsPerMillion: 500_000)) }
+    nemesis.didHeal = { [unowned self] in
+      removeIdleMember(leaving: trial.choices.chance(partsPerMillion: 500_000))
+    }
     return nemesis
   }
 
@@ -202,13 +208,16 @@ final class ConsumerClients: Workload {
   }
 
   private func requireCaughtUp(withinMilliseconds limit: Int) throws {
-    try checker.requireCaughtUp(withinMilliseconds: limit) { try feed.step(milliseconds: 100, also: sendHeartbeat) }
+    try checker.requireCaughtUp(withinMilliseconds: limit) {
+      try feed.step(milliseconds: 100, also: sendHeartbeat)
+    }
   }
 
   private func deleteRecords() throws {
     for topic in [OrderEvent.topic, OrderEvent.returnsTopic] {
       for number in 0..<LogBounds.partitions {
-        let reply: LogReply = try checker.prober.ask(LogRequest.retain(Partition(topic, number), last: 0), at: Self.log)
+        let reply: LogReply = try checker.prober.ask(
+          LogRequest.retain(Partition(topic, number), last: 0), at: Self.log)
         guard case .retained = reply else { throw LabError("the log sent an unexpected reply: \(reply)") }
       }
     }

@@ -111,12 +111,17 @@ final class DispatchClients: Workload {
     for query in queries {
       guard let reply: DispatchReply = try query.request.reply() else { continue }
       queries.removeAll { $0.request === query.request }
-      guard case .heldBack(1...) = reply, let id = checker.fixPoisonParcel(of: query.customer) else { continue }
+      guard case .heldBack(1...) = reply, let id = checker.fixPoisonParcel(of: query.customer) else {
+        continue
+      }
       arrange(.reject(id: id, times: trial.choices.next(in: 0...maxTransientRejections)))
       redrive(query.customer)
-      if crashesInRedrives, trial.choices.chance(partsPerMillion: 500_000) { trial.planCrash(of: Self.service, at: .replied) }
+      if crashesInRedrives, trial.choices.chance(partsPerMillion: 500_000) {
+        trial.planCrash(of: Self.service, at: .replied)
+      }
     }
-    for lost in redrives where !lost.request.isAnswered && lost.request.isInterrupted && trial.isUp[Self.service] {
+    for lost in redrives
+    where !lost.request.isAnswered && lost.request.isInterrupted && trial.isUp[Self.service] {
       redrives.removeAll { $0.request === lost.request }
       sendRedrive(of: lost.customer)
     }
@@ -144,7 +149,9 @@ final class DispatchClients: Workload {
     // The log crashes only between handlers, so that it holds each parcel once.
     let nemesis = Nemesis(
       Swarm(trial),
-      FaultTargets(crashable: [Self.service], crashableBetweenHandlers: [NodeID.log.number], connected: Array(trial.nodes)))
+      FaultTargets(
+        crashable: [Self.service], crashableBetweenHandlers: [NodeID.log.number],
+        connected: Array(trial.nodes)))
     nemesis.preferredVictim = { Self.service }
     nemesis.add("redrive") { [unowned self] _ in inspectBlockedCustomer() }
     crashesInRedrives = true
@@ -209,7 +216,9 @@ final class DispatchClients: Workload {
     if checker.retriedCustomers.isEmpty { try checker.requireAllDispatched(verdict) }
     for customer in customers {
       let count = try checker.heldBackCount(of: customer)
-      if checker.mayHaveGivenUpAgain(on: customer, holdingBack: count), redrivenTwice.insert(customer).inserted {
+      if checker.mayHaveGivenUpAgain(on: customer, holdingBack: count),
+        redrivenTwice.insert(customer).inserted
+      {
         redrive(customer)
         try pass(milliseconds: DispatchBounds.answerMilliseconds)
         return try settle(withinMilliseconds: limit)

@@ -31,12 +31,16 @@ extension LogClients {
     if trial.nodeCount > 1, swarm.samples("owners", oneIn: 4) { try requireSeveralOwners() }
   }
 
-  private var knownGroups: [ConsumerGroup] { checker.applicants.keys.sorted { $0.description < $1.description } }
+  private var knownGroups: [ConsumerGroup] {
+    checker.applicants.keys.sorted { $0.description < $1.description }
+  }
 
   private func restartAndReadBack() throws {
     try trial.restartForAudit(trial.nodes)
     for topic in behaviour.topics {
-      for number in 0..<LogBounds.partitions { try poll(Partition(topic, number), from: 0, through: anyBroker) }
+      for number in 0..<LogBounds.partitions {
+        try poll(Partition(topic, number), from: 0, through: anyBroker)
+      }
     }
     for group in knownGroups { try fetchOffsets(of: group, through: anyBroker) }
   }

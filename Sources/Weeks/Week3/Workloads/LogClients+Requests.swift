@@ -7,19 +7,26 @@ import Workloads
 /// A script's requests, each of which must succeed in time.
 extension LogClients {
   @discardableResult
-  func append(_ topic: String, key: String, value: String? = nil, through node: Int) throws -> (partition: Partition, offset: Int) {
+  func append(_ topic: String, key: String, value: String? = nil, through node: Int) throws -> (
+    partition: Partition, offset: Int
+  ) {
     func request() -> LogRequest {
       let new = newRecord(in: topic, key: key)
       return value.map { .append(topic: topic, key: key, value: $0) } ?? new
     }
     let reply = try perform(request(), through: node, "append through n\(node)")
-    guard case .appended(let partition, let offset) = reply else { throw LabError("unexpected reply: \(reply)") }
+    guard case .appended(let partition, let offset) = reply else {
+      throw LabError("unexpected reply: \(reply)")
+    }
     return (partition, offset)
   }
 
   @discardableResult
-  func poll(_ partition: Partition, from: Int, limit: Int = 1_000, through node: Int) throws -> (records: [LogRecord], next: Int) {
-    let reply = try perform(.poll(partition, from: from, limit: limit), through: node, "poll of \(partition) through n\(node)")
+  func poll(_ partition: Partition, from: Int, limit: Int = 1_000, through node: Int) throws -> (
+    records: [LogRecord], next: Int
+  ) {
+    let reply = try perform(
+      .poll(partition, from: from, limit: limit), through: node, "poll of \(partition) through n\(node)")
     guard case .records(let records, let next) = reply else { throw LabError("unexpected reply: \(reply)") }
     return (records, next)
   }
@@ -27,7 +34,9 @@ extension LogClients {
   @discardableResult
   func join(_ group: ConsumerGroup, _ member: String, through node: Int) throws -> GroupView.Assignment {
     let reply = try perform(.join(group, member: member), through: node, "join of \(member) through n\(node)")
-    guard case .assigned(let generation, let partitions) = reply else { throw LabError("unexpected reply: \(reply)") }
+    guard case .assigned(let generation, let partitions) = reply else {
+      throw LabError("unexpected reply: \(reply)")
+    }
     return GroupView.Assignment(generation: generation, partitions: partitions)
   }
 
@@ -36,7 +45,9 @@ extension LogClients {
   }
 
   @discardableResult
-  func commit(_ group: ConsumerGroup, _ member: String, generation: Int, _ offsets: [Int: Int], through node: Int) throws -> LogReply {
+  func commit(
+    _ group: ConsumerGroup, _ member: String, generation: Int, _ offsets: [Int: Int], through node: Int
+  ) throws -> LogReply {
     try perform(
       .commit(group, member: member, generation: generation, offsets: offsets), through: node,
       "commit of \(member) through n\(node)")
@@ -48,7 +59,8 @@ extension LogClients {
 
   /// Returns the first offset that remains.
   func retain(_ partition: Partition, last: Int, through node: Int) throws -> Int {
-    let reply = try perform(.retain(partition, last: last), through: node, "retention of \(partition) through n\(node)")
+    let reply = try perform(
+      .retain(partition, last: last), through: node, "retention of \(partition) through n\(node)")
     guard case .retained(let offset) = reply else { throw LabError("unexpected reply: \(reply)") }
     return offset
   }
@@ -68,7 +80,9 @@ extension LogClients {
   }
 
   @discardableResult
-  private func perform(_ request: @autoclosure () -> LogRequest, through node: Int, _ description: @autoclosure () -> Text) throws -> LogReply {
+  private func perform(
+    _ request: @autoclosure () -> LogRequest, through node: Int, _ description: @autoclosure () -> Text
+  ) throws -> LogReply {
     let start = trial.nowMilliseconds
     let limit = expectsDelays ? 15_000 : LogBounds.successMilliseconds
     var operation = send(request(), to: node)
@@ -79,7 +93,8 @@ extension LogClients {
       reply = try awaitReply(to: operation)
     }
     return try checker.requireSuccess(
-      reply, to: operation.details.request, at: node, afterMilliseconds: trial.nowMilliseconds - start, limit: limit,
+      reply, to: operation.details.request, at: node, afterMilliseconds: trial.nowMilliseconds - start,
+      limit: limit,
       description())
   }
 }

@@ -37,7 +37,8 @@ final class LogClients: ClientWorkload {
       clients += (0..<behaviour.members).map { Client(topic: topic, member: "m\($0 + firstMember)") }
     }
     // Histories hold replies in the order in which they were given.
-    pool = ClientPool(trial, clients: clients.count, timeoutMilliseconds: LogBounds.answerMilliseconds, order: .byReplyTime)
+    pool = ClientPool(
+      trial, clients: clients.count, timeoutMilliseconds: LogBounds.answerMilliseconds, order: .byReplyTime)
     checker = LogChecker(trial, topics: behaviour.topics)
   }
 
@@ -67,7 +68,9 @@ final class LogClients: ClientWorkload {
     let node = trial.choices.element(of: up)
     pool.rest(client, milliseconds: behaviour.restMilliseconds)
     let request =
-      if let member = clients[client].member { nextRequest(of: member, client) } else { nextRequest(ofProducer: client) }
+      if let member = clients[client].member { nextRequest(of: member, client) } else {
+        nextRequest(ofProducer: client)
+      }
     if let request { send(request, to: node, by: client) }
   }
 
@@ -116,7 +119,8 @@ final class LogClients: ClientWorkload {
     if case .appended = reply { acknowledgedAppends += 1 }
     guard let client = attempt.operation.client else { return .close }
     switch (reply, attempt.details.request) {
-    case (.records(_, let next), .poll(let partition, _, _)) where clients[client].positions[partition.number] != nil:
+    case (.records(_, let next), .poll(let partition, _, _))
+    where clients[client].positions[partition.number] != nil:
       clients[client].positions[partition.number] = next
     case (.assigned(let generation, let partitions), _):
       if clients[client].generation != generation { clients[client].positions = [:] }
@@ -147,7 +151,9 @@ final class LogClients: ClientWorkload {
       for number in 0..<LogBounds.partitions {
         for node in trial.nodes { try poll(Partition(topic, number), from: 0, through: node) }
       }
-      for node in trial.nodes where behaviour.members > 0 { try fetchOffsets(of: Self.group(of: topic), through: node) }
+      for node in trial.nodes where behaviour.members > 0 {
+        try fetchOffsets(of: Self.group(of: topic), through: node)
+      }
     }
     try checker.checkHistories(maxDuplicatePercent: maxDuplicatePercent)
   }

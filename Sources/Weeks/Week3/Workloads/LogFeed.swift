@@ -49,7 +49,9 @@ final class LogFeed {
   private func sendNext() {
     let log = NodeID.log.number
     guard append == nil, let entry = waiting.first, trial.isUp[log] else { return }
-    append = trial.send(LogRequest.append(topic: entry.topic, key: entry.key, value: entry.value), to: log, afterMicroseconds: 1)
+    append = trial.send(
+      LogRequest.append(topic: entry.topic, key: entry.key, value: entry.value), to: log, afterMicroseconds: 1
+    )
   }
 
   private func noteReply() {

@@ -50,7 +50,8 @@ final class OrderClients: ClientWorkload {
     let user = trial.choices.element(of: users)
     let key = trial.choices.next(in: 1...2)
     let order = Order(
-      item: trial.choices.element(of: items), quantity: trial.choices.next(in: 1...swarm.shape("quantity", 4, or: 1, 300)))
+      item: trial.choices.element(of: items),
+      quantity: trial.choices.next(in: 1...swarm.shape("quantity", 4, or: 1, 300)))
     let index = trial.choices.next(in: 0...999_999)
     guard trial.takesRequest(about: ["client \(client)", user]) else { return }
     switch choice {
@@ -88,7 +89,9 @@ final class OrderClients: ClientWorkload {
   /// A retry is a request of its own in the history, because that is what its idempotency key is for.
   func retry(interrupted operation: ClientOperation<OrderOperation>) {
     pool.close(operation)
-    if !checker.mayAbandonRequests, let client = operation.client { retries[client] = operation.details.request }
+    if !checker.mayAbandonRequests, let client = operation.client {
+      retries[client] = operation.details.request
+    }
   }
 
   /// Lets users work for a time, or until the service is down. The script does not hand over meanwhile.

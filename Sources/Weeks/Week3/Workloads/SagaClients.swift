@@ -19,7 +19,8 @@ final class SagaClients: ClientWorkload {
 
   static let service: Int = 5
   /// Step durations that, with the round trip, end just before a timeout of exactly the required wait.
-  private static let nearLimit: ClosedRange<Int> = SagaBounds.patienceMilliseconds - 80...SagaBounds.patienceMilliseconds - 30
+  private static let nearLimit: ClosedRange<Int> =
+    SagaBounds.patienceMilliseconds - 80...SagaBounds.patienceMilliseconds - 30
 
   let pool: ClientPool<SagaRequest>
   let checker: SagaChecker
@@ -48,7 +49,8 @@ final class SagaClients: ClientWorkload {
 
   /// Waits for replies, and starts no order.
   func wait(milliseconds: Int, untilCrashOf nodes: [Int] = []) throws {
-    try trial.driveClients(milliseconds: milliseconds, while: { nodes.allSatisfy { trial.isUp[$0] } }) { end in
+    try trial.driveClients(milliseconds: milliseconds, while: { nodes.allSatisfy { trial.isUp[$0] } }) {
+      end in
       try pass(until: end, wake: end)
     }
   }
@@ -66,20 +68,25 @@ final class SagaClients: ClientWorkload {
     if choice < mix.repeatsPercent, !checker.orders.isEmpty {
       // A repeated start must not change the outcome.
       let id = checker.orders[index % checker.orders.count].id
-      for request in [SagaRequest.outcome(order: id), .start(order: id), .outcome(order: id)] { send(request) }
+      for request in [SagaRequest.outcome(order: id), .start(order: id), .outcome(order: id)] {
+        send(request)
+      }
       return
     }
-    let id = startOrder(refusedBy: isRefused ? refusing : nil, slow: isSlow ? durations : [:], postponements: postponements)
+    let id = startOrder(
+      refusedBy: isRefused ? refusing : nil, slow: isSlow ? durations : [:], postponements: postponements)
     if choice >= 100 - mix.repeatsPercent { send(.start(order: id)) }
   }
 
   /// The slow steps of an order, in milliseconds.
   private func drawDurations() -> [SagaStep: Int] {
     let swarm = Swarm(trial)
-    let step = trial.choices.element(of: SagaStep.allCases.dropLast(swarm.shapeHas("slow-confirmation") ? 0 : 1))
+    let step = trial.choices.element(
+      of: SagaStep.allCases.dropLast(swarm.shapeHas("slow-confirmation") ? 0 : 1))
     // A step is within the required wait or far beyond it. One that cannot be undone must be waited for in any case.
     let long = step.isCompensable ? 1_500...20_000 : 1_500...3_000
-    let short = swarm.shapeHas("steps-at-the-limit") ? Self.nearLimit : 50...SagaBounds.patienceMilliseconds - 200
+    let short =
+      swarm.shapeHas("steps-at-the-limit") ? Self.nearLimit : 50...SagaBounds.patienceMilliseconds - 200
     let milliseconds = trial.choices.next(in: trial.choices.chance(partsPerMillion: 600_000) ? long : short)
     guard trial.choices.chance(partsPerMillion: 300_000) else { return [step: milliseconds] }
     // Each of these is within the required wait, but their sum is not.
@@ -88,7 +95,9 @@ final class SagaClients: ClientWorkload {
 
   /// Arranges how the participants treat a new order, starts it, and returns its id.
   @discardableResult
-  func startOrder(refusedBy refused: SagaStep? = nil, slow: [SagaStep: Int] = [:], postponements: Int = 0) -> String {
+  func startOrder(refusedBy refused: SagaStep? = nil, slow: [SagaStep: Int] = [:], postponements: Int = 0)
+    -> String
+  {
     let id = checker.addOrder(isRefused: refused != nil, slow: slow)
     if refused != nil {
       trial.note(operation: "refused-order")
@@ -149,7 +158,9 @@ final class SagaClients: ClientWorkload {
 
   func makeNemesis() -> Nemesis {
     let nemesis = Nemesis(
-      Swarm(trial), FaultTargets(crashable: [Self.service], crashableBetweenHandlers: Array(1...4), connected: Array(trial.nodes)))
+      Swarm(trial),
+      FaultTargets(
+        crashable: [Self.service], crashableBetweenHandlers: Array(1...4), connected: Array(trial.nodes)))
     nemesis.preferredVictim = { Self.service }
     return nemesis
   }

@@ -70,11 +70,11 @@ extension BankChecker {
       let added = (notes[account] ?? []).sorted()
       guard found.sorted() != added else { continue }
       throw violation(
-.notesAppendedExactlyOnce,
-"""
-          According to the replies that clients received, \(account) must have the notes \(added), in any \
-          order. It has \(found).
-          """, about: [Subject(.account, account)], at: [account.home.number])
+        .notesAppendedExactlyOnce,
+        """
+        According to the replies that clients received, \(account) must have the notes \(added), in any \
+        order. It has \(found).
+        """, about: [Subject(.account, account)], at: [account.home.number])
     }
   }
 
@@ -121,9 +121,11 @@ extension BankChecker {
     return request.violation(of: entry.isAlone ? .idleBankServes : .bankRequestAnswered, seen: seen)
   }
 
-/// The violation for a write that took effect although one of its homes could not prepare it.
-func committed(_ operation: BankOperation, withoutHomeOf account: AccountID, through coordinator: Int) -> Violation {
-let home = account.home.number
+  /// The violation for a write that took effect although one of its homes could not prepare it.
+  func committed(_ operation: BankOperation, withoutHomeOf account: AccountID, through coordinator: Int)
+    -> Violation
+  {
+    let home = account.home.number
     let isolated: Text = """
       A request to \(operation.message) has taken effect, although n\(home), the home of \(account), has been \
       isolated since before it was sent.
@@ -133,14 +135,15 @@ let home = account.home.number
       persisted nothing since it was sent.
       """
     return violation(
-.everyParticipantPrepares, isCalm ? isolated : unprepared, about: [Subject(.account, account)], at: [coordinator, home])
-}
+      .everyParticipantPrepares, isCalm ? isolated : unprepared, about: [Subject(.account, account)],
+      at: [coordinator, home])
+  }
 
-/// The violation for a transfer that its target's home has not persisted.
-func unstoredTransfer(to account: AccountID) -> Violation {
-  violation(
-    .accountsAreStoredAtHome,
-    "A transfer to \(account) has committed, but its home n\(account.home.number) has persisted nothing since the request.",
-    about: [Subject(.account, account)], at: [account.home.number])
-}
+  /// The violation for a transfer that its target's home has not persisted.
+  func unstoredTransfer(to account: AccountID) -> Violation {
+    violation(
+      .accountsAreStoredAtHome,
+      "A transfer to \(account) has committed, but its home n\(account.home.number) has persisted nothing since the request.",
+      about: [Subject(.account, account)], at: [account.home.number])
+  }
 }

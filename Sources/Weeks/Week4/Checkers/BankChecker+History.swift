@@ -27,8 +27,8 @@ extension BankChecker {
     guard reply != first else { return }
     try trial.always {
       throw violation(
-.retriedRequestAppliesOnce,
-"""
+        .retriedRequestAppliesOnce,
+        """
         \(entry.clientName) asked to \(entry.operation.message) and got \"\(first.message)\". It retried the same request and \
         got a different reply, \"\(reply.message)\".
         """, client: entry.client, accounts: entry.operation.accounts)
@@ -79,7 +79,9 @@ extension BankChecker {
     }
     for (account, notes, reader) in reads {
       let seen = Set(notes)
-      let missed = appends[account]?.first { $0.entry.return ?? .max < reader.call && !seen.contains($0.note) }
+      let missed = appends[account]?.first {
+        $0.entry.return ?? .max < reader.call && !seen.contains($0.note)
+      }
       guard let (note, writer) = missed else { continue }
       throw violation(
         .readsSeeAcknowledgedWrites,
@@ -133,10 +135,14 @@ extension BankChecker {
   }
 
   /// A violation about at most four accounts, at their homes, that some requests show.
-  private func violation(_ requirement: Requirement, _ seen: Text, accounts: [AccountID], entries: [BankEntry]) -> Violation {
+  private func violation(
+    _ requirement: Requirement, _ seen: Text, accounts: [AccountID], entries: [BankEntry]
+  ) -> Violation {
     let subjects = accounts.prefix(4).map { Subject(.account, $0) }
     return violation(
       requirement, seen, about: subjects, at: homes(of: subjects),
-      witnesses: entries.map { .operation(client: $0.client, callMicroseconds: $0.call + 1, returnMicroseconds: $0.return) })
+      witnesses: entries.map {
+        .operation(client: $0.client, callMicroseconds: $0.call + 1, returnMicroseconds: $0.return)
+      })
   }
 }

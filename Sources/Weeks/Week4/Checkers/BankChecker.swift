@@ -41,7 +41,9 @@ final class BankChecker: ReplyChecker {
     try trial.always { try apply(reply, to: entry) }
   }
 
-  func check(overdue attempt: Attempt<BankEntry>) throws { try trial.always { throw unanswered(attempt.operation) } }
+  func check(overdue attempt: Attempt<BankEntry>) throws {
+    try trial.always { throw unanswered(attempt.operation) }
+  }
 
   /// The balances must be what the replies add up to.
   func requireBalances(_ cents: [Int]) throws { try require(ledger.check(reading(cents)), client: 1) }
@@ -58,8 +60,8 @@ final class BankChecker: ReplyChecker {
       let least = minBalance(of: from, during: entry)
       guard least >= cents else { return }
       throw violation(
-.refusalNeedsInsufficientFunds,
-"""
+        .refusalNeedsInsufficientFunds,
+        """
         \(entry.clientName) asked to transfer \(cents) cents from \(from) and was refused, although \
         \(from) held at least \(least) cents throughout the request.
         """, client: entry.client, accounts: [from])
@@ -67,8 +69,8 @@ final class BankChecker: ReplyChecker {
       let least = minBalance(of: from, during: entry) + minBalance(of: linked, during: entry)
       guard least >= cents else { return }
       throw violation(
-.refusalNeedsInsufficientFunds,
-"""
+        .refusalNeedsInsufficientFunds,
+        """
         \(entry.clientName) asked to withdraw \(cents) cents and was refused, although \(from) and \(linked) \
         together held at least \(least) cents throughout the request.
         """, client: entry.client, accounts: [from, linked])
@@ -152,7 +154,9 @@ final class BankChecker: ReplyChecker {
   func violation(_ requirement: Requirement, _ seen: Text, client: Int, accounts: [AccountID]) -> Violation {
     let subjects = accounts.prefix(4).map { Subject(.account, $0) }
     let coordinator = coordinator(of: client)
-    return violation(requirement, seen, about: subjects, at: [coordinator] + homes(of: subjects).filter { $0 != coordinator })
+    return violation(
+      requirement, seen, about: subjects, at: [coordinator] + homes(of: subjects).filter { $0 != coordinator }
+    )
   }
 
   /// The home nodes of the accounts among the subjects.

@@ -55,7 +55,8 @@ final class CallerChecker: RunChecker {
 
   /// Records a call that is on its way to the caller.
   func expect(_ request: SentRequest, named name: String, asking question: String, of service: Int) {
-    coming[request.number] = Call(service: service, name: name, question: question, startedAt: 0, settings: settings, dueAt: 0)
+    coming[request.number] = Call(
+      service: service, name: name, question: question, startedAt: 0, settings: settings, dueAt: 0)
   }
 
   func requireAcknowledgment(of request: SentRequest) throws {
@@ -63,7 +64,8 @@ final class CallerChecker: RunChecker {
       throw violation(.settingsAcknowledged, "n3 received new settings and did not reply immediately.")
     }
     try require(
-      reply == .inUse, .settingsReply, "n3 must reply to new settings with `.inUse`, but its reply was: \(reply.message).")
+      reply == .inUse, .settingsReply,
+      "n3 must reply to new settings with `.inUse`, but its reply was: \(reply.message).")
   }
 
   func requireAllEnded() throws {
@@ -82,8 +84,10 @@ final class CallerChecker: RunChecker {
     switch event.kind {
     case .crashed where isCaller: (calls, coming, undecided) = ([:], [:], nil)
     case .requested(let request) where coming[request] != nil: undecided = request
-    case .sent(let message, _) where CallerClients.services.contains(message.to): try noteAsk(of: message.to - 1, at: time)
-    case .replied(let request, let body) where isCaller: try noteReply(CallerReply(wireBytes: body), to: request, at: time)
+    case .sent(let message, _) where CallerClients.services.contains(message.to):
+      try noteAsk(of: message.to - 1, at: time)
+    case .replied(let request, let body) where isCaller:
+      try noteReply(CallerReply(wireBytes: body), to: request, at: time)
     case .output(let body) where !isCaller: try note(ServiceNews(wireBytes: body), of: event.node, at: time)
     default: return
     }
@@ -93,16 +97,17 @@ final class CallerChecker: RunChecker {
     if let justRejected { throw reached(justRejected, service) }
     guard let request = undecided, let call = coming.removeValue(forKey: request) else {
       throw violation(
-.oneRequestPerCall,
-"""
+        .oneRequestPerCall,
+        """
         n3 sent a request to \(CallerClients.names[service]) at \(time / 1_000) ms, but no new call was waiting to \
         be sent.
         """)
     }
     undecided = nil
     try require(
-call.service == service, .oneRequestPerCall.headed("A call goes to the service that it names"),
-"n3 had to send \(call.question) to \(CallerClients.names[call.service]), but sent it to \(CallerClients.names[service]).", about: [Subject(.request, call.question)])
+      call.service == service, .oneRequestPerCall.headed("A call goes to the service that it names"),
+      "n3 had to send \(call.question) to \(CallerClients.names[call.service]), but sent it to \(CallerClients.names[service]).",
+      about: [Subject(.request, call.question)])
     try checkRules(of: service) { () throws(Violation) in try rules[service].letThrough(call.name, at: time) }
     calls[request] = Call(
       service: service, name: call.name, question: call.question, startedAt: time, settings: settings,
@@ -117,11 +122,11 @@ call.service == service, .oneRequestPerCall.headed("A call goes to the service t
     if request == undecided, let call = coming.removeValue(forKey: request) {
       undecided = nil
       try require(
-reply == .rejected, .unsentCallRejected,
-"""
-          n3 replied to \(call.question) without calling the service, so the reply must be `.rejected`. It \
-          was: \(reply.message).
-          """, about: [Subject(.request, call.question)])
+        reply == .rejected, .unsentCallRejected,
+        """
+        n3 replied to \(call.question) without calling the service, so the reply must be `.rejected`. It \
+        was: \(reply.message).
+        """, about: [Subject(.request, call.question)])
       if !repeatedQuestions.contains(call.question) { rejected.insert(call.question) }
       justRejected = call.question
       return try checkRules(of: call.service) { () throws(Violation) in
@@ -145,7 +150,9 @@ reply == .rejected, .unsentCallRejected,
       endings[question] = endings[question] ?? outcome
       guard areLinksOrdinary, outcome != .isSilent else { return }
       // Calls with the same question are sent together, so they reach the service at most one message delay apart.
-      let delay = repeatedQuestions.contains(question) ? 2 * CallerClients.delayMicroseconds : CallerClients.delayMicroseconds
+      let delay =
+        repeatedQuestions.contains(question)
+        ? 2 * CallerClients.delayMicroseconds : CallerClients.delayMicroseconds
       for (request, call) in calls where call.question == question {
         calls[request]?.dueAt = min(call.dueAt, time + delay)
       }
@@ -154,8 +161,9 @@ reply == .rejected, .unsentCallRejected,
 
   private func reached(_ question: String, _ service: Int) -> Violation {
     violation(
-.rejectedCallNotSent,
-"n3 rejected \(question), but also sent it to \(CallerClients.names[service]).", about: [Subject(.request, question)], at: [CallerClients.caller, CallerClients.services[service]])
+      .rejectedCallNotSent,
+      "n3 rejected \(question), but also sent it to \(CallerClients.names[service]).",
+      about: [Subject(.request, question)], at: [CallerClients.caller, CallerClients.services[service]])
   }
 
   // MARK: Checks
@@ -175,8 +183,8 @@ reply == .rejected, .unsentCallRejected,
     guard !isTrue else { return }
     let waited = (time - call.startedAt) / 1_000
     throw violation(
-.replyMatchesOutcome,
-"""
+      .replyMatchesOutcome,
+      """
       The reply to \(call.question) after \(waited) ms (timeout \(call.settings.timeoutMilliseconds) \
       ms) was: \(reply.message). At that time, \(words(of: call)).
       """, about: [Subject(.request, call.question)])
@@ -187,8 +195,8 @@ reply == .rejected, .unsentCallRejected,
     guard let request = undecided, let call = coming[request] else { return }
     undecided = nil
     throw violation(
-.immediateAdmission,
-"""
+      .immediateAdmission,
+      """
       n3 received \(call.question), but neither sent it to \(CallerClients.names[call.service]) nor rejected it \
       in the same handler.
       """, about: [Subject(.request, call.question)])
@@ -200,8 +208,8 @@ reply == .rejected, .unsentCallRejected,
     let overdue = calls.values.filter { time > $0.dueAt + margin }
     guard let call = overdue.min(by: { $0.question < $1.question }) else { return }
     throw violation(
-.callTimeout,
-"""
+      .callTimeout,
+      """
       \(call.question) was admitted at \(call.startedAt / 1_000) ms with a timeout of \
       \(call.settings.timeoutMilliseconds) ms, and its client had no reply by \(time / 1_000) ms. At \
       that time, \(words(of: call)).

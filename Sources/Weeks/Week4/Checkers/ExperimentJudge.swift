@@ -88,25 +88,27 @@ struct ExperimentJudge: Checker, Sendable {
         let problem: Text =
           "It has \(parts) conditions and faults, but at most \(Self.mostParts) are allowed."
         throw violation(
-.experimentParts.headed("An experiment stays within the size limit"), "\"\(experiment.name)\": \(problem)")
+          .experimentParts.headed("An experiment stays within the size limit"),
+          "\"\(experiment.name)\": \(problem)")
       }
       guard let problem = experiment.firstProblem(among: targets.map(\.page)) else { continue }
       throw violation(problem.requirement, "\"\(experiment.name)\": \(problem.message)")
     }
     if experiments.count > ExperimentBounds.experiments {
       throw violation(
-.experimentBudget,
-"There are \(experiments.count) experiments, but at most \(ExperimentBounds.experiments) are allowed.")
+        .experimentBudget,
+        "There are \(experiments.count) experiments, but at most \(ExperimentBounds.experiments) are allowed."
+      )
     }
     let cost = experiments.reduce(0) { $0 + $1.price }
     guard cost > ExperimentBounds.budget else { return }
     let dearest = experiments.max { $0.price < $1.price }
     throw violation(
-.experimentBudget,
-"""
-        The experiments cost \(cost) in total, but the budget is \(ExperimentBounds.budget). The most \
-        expensive is \"\(dearest?.name ?? "")\", which costs \(dearest?.price ?? 0).
-        """)
+      .experimentBudget,
+      """
+      The experiments cost \(cost) in total, but the budget is \(ExperimentBounds.budget). The most \
+      expensive is \"\(dearest?.name ?? "")\", which costs \(dearest?.price ?? 0).
+      """)
   }
 
   // MARK: All seeds

@@ -3,18 +3,18 @@ import LabKit
 import Runner
 import Workloads
 
-  /// A page, as its client has got it.
-  struct ServedPage {
-    let page: Page
-    let user: String
-    let askedAt: Int
-    let at: Int
+/// A page, as its client has got it.
+struct ServedPage {
+  let page: Page
+  let user: String
+  let askedAt: Int
+  let at: Int
 
-    /// The instances that serve a part of this page, and the page's user.
-    func subjects(of part: PagePart) -> [Subject] {
-      part.instances.map { Subject(.member, $0) } + [Subject(.key, user)]
-    }
+  /// The instances that serve a part of this page, and the page's user.
+  func subjects(of part: PagePart) -> [Subject] {
+    part.instances.map { Subject(.member, $0) } + [Subject(.key, user)]
   }
+}
 
 /// Checks each page against what the instances have answered.
 final class GatewayChecker: RunChecker {
@@ -53,7 +53,9 @@ final class GatewayChecker: RunChecker {
   func asks(to instances: [Int]) -> Int { instances.reduce(0) { $0 + askCounts[$1, default: 0] } }
 
   /// Every page whose time is over must have been served.
-  func requireAnswers(at time: Int) throws { try blaming(defaultNodes) { try rules.requireAnswers(at: time) } }
+  func requireAnswers(at time: Int) throws {
+    try blaming(defaultNodes) { try rules.requireAnswers(at: time) }
+  }
 
   func see(_ event: TraceEvent) throws {
     let time = event.microseconds

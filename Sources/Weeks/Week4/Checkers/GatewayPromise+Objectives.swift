@@ -64,7 +64,7 @@ extension GatewayPromise {
   }
 
   /// What this run adds to the figures of all seeds.
-var tally: Tally {
+  var tally: Tally {
     var tally = Tally()
     for told in pages {
       let sections = PagePart.allCases.map { told.page[$0] }

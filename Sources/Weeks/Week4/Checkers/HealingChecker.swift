@@ -43,7 +43,8 @@ final class HealingChecker: ReplyChecker {
   func violation(_ requirement: Requirement, _ seen: Text, instance: Int?) -> Violation {
     let instances = instance.map { [$0] } ?? []
     return violation(
-      requirement, seen, about: instances.map { Subject(.member, NodeID($0)) }, at: [HealingClients.supervisor] + instances)
+      requirement, seen, about: instances.map { Subject(.member, NodeID($0)) },
+      at: [HealingClients.supervisor] + instances)
   }
 
   /// Checks an event, and returns the operations whose attempt will get no reply because of it.
@@ -65,7 +66,8 @@ final class HealingChecker: ReplyChecker {
       case .trusted(let node): suspicions.trusted(node.number, at: time)
       }
     case .requested(let request): receivedRequests.insert(request)
-    case .replied(let request, _) where request == upgradeRequest?.number: try versions.requireAll(toRun: version)
+    case .replied(let request, _) where request == upgradeRequest?.number:
+      try versions.requireAll(toRun: version)
     default: break
     }
     return []
@@ -75,7 +77,8 @@ final class HealingChecker: ReplyChecker {
     guard case .number(let number) = reply else { return }
     let epoch = status(of: attempt.node).epoch
     do {
-      try numbers.give(number, to: attempt.details.client, by: attempt.node, epoch: epoch, at: attempt.replyMicroseconds)
+      try numbers.give(
+        number, to: attempt.details.client, by: attempt.node, epoch: epoch, at: attempt.replyMicroseconds)
     } catch { throw blamingSupervisor(error) }
   }
 
@@ -93,7 +96,8 @@ final class HealingChecker: ReplyChecker {
       trial.nowMicroseconds - max(order.sinceMicroseconds, start) > limit * 1_000
     else { return }
     let primary = leaders.last
-    let reason: Text = primary.map { "n\($0) is the primary, but does not reply" } ?? "No instance is the primary"
+    let reason: Text =
+      primary.map { "n\($0) is the primary, but does not reply" } ?? "No instance is the primary"
     try trial.always {
       throw violation(
         isPlanned ? .upgradeKeepsPrimary : .clientGetsNumber,
@@ -104,23 +108,26 @@ final class HealingChecker: ReplyChecker {
     }
   }
 
-/// An upgrade must have finished, one instance at a time.
-func requireUpgrade(isDone: Bool) throws {
+  /// An upgrade must have finished, one instance at a time.
+  func requireUpgrade(isDone: Bool) throws {
     guard isDone else {
       let old = HealingClients.instances.filter { status(of: $0).version < version }
       throw violation(
-.upgradeFinishes,
-"The upgrade to version \(version) must finish within \(HealingBounds.upgradeSeconds) s. "
+        .upgradeFinishes,
+        "The upgrade to version \(version) must finish within \(HealingBounds.upgradeSeconds) s. "
           + (old.isEmpty
             ? "All instances run that version, but the supervisor has not replied to the operator."
-            : "n\(old[0]) does not run that version yet."), instance: old.first)
+            : "n\(old[0]) does not run that version yet."),
+        instance: old.first)
     }
     if let overlappingUpgrades { throw overlappingUpgrades }
-}
+  }
 
   private func status(of instance: Int) -> InstanceStatus { InstanceStatus(fields: trial.statuses[instance]) }
 
-  private func see(_ status: InstanceStatus, of node: Int, at time: Int) throws -> [ClientOperation<NumberOrder>] {
+  private func see(_ status: InstanceStatus, of node: Int, at time: Int) throws -> [ClientOperation<
+    NumberOrder
+  >] {
     if isPlanned, status.epoch == 0, status.open > 0 { trial.reachSituation() }
     versions.record(status.version, of: node)
     if status.epoch > 0 { epochs.add(node, in: status.epoch, at: time) }
@@ -144,18 +151,21 @@ func requireUpgrade(isDone: Bool) throws {
         that client will never get a reply.
         """, instance: node)
     }
-    if upgrading.count > 1 { overlappingUpgrades = overlappingUpgrades ?? overlap(of: upgrading.sorted(), at: time) }
+    if upgrading.count > 1 {
+      overlappingUpgrades = overlappingUpgrades ?? overlap(of: upgrading.sorted(), at: time)
+    }
     return []
   }
 
   /// The violation for instances that are down for an upgrade together.
   private func overlap(of nodes: [Int], at time: Int) -> Violation {
     violation(
-.oneUpgradeAtATime,
-"""
-        At \(time / 1_000) ms, \(list(verbatim: nodes.map { "n\($0)" })) were down for an upgrade at the same \
-        time. Wait until an instance reports the new version before you upgrade the next one.
-        """, about: nodes.map { Subject(.member, NodeID($0)) }, at: [HealingClients.supervisor] + nodes, witnesses: nodes.map { .event(node: NodeID($0), microseconds: time) })
+      .oneUpgradeAtATime,
+      """
+      At \(time / 1_000) ms, \(list(verbatim: nodes.map { "n\($0)" })) were down for an upgrade at the same \
+      time. Wait until an instance reports the new version before you upgrade the next one.
+      """, about: nodes.map { Subject(.member, NodeID($0)) }, at: [HealingClients.supervisor] + nodes,
+      witnesses: nodes.map { .event(node: NodeID($0), microseconds: time) })
   }
 
   private func blamingSupervisor(_ found: Violation) -> Violation {

@@ -40,20 +40,24 @@ final class ProxyChecker: RunChecker {
   }
 
   /// A violation at a proxy. It also names the other proxy, if that is on the first call's route.
-  func violation(_ requirement: Requirement, _ seen: Text, atProxy node: Int, calls names: [String] = []) -> Violation {
+  func violation(_ requirement: Requirement, _ seen: Text, atProxy node: Int, calls names: [String] = [])
+    -> Violation
+  {
     let route = calls.values.first { $0.name == names.first }?.proxies ?? []
     return violation(
-      requirement, seen, about: names.prefix(3).map { Subject(.request, $0) }, at: [node] + route.filter { $0 != node })
+      requirement, seen, about: names.prefix(3).map { Subject(.request, $0) },
+      at: [node] + route.filter { $0 != node })
   }
 
   func requireAcknowledgment(of request: SentRequest) throws {
     let proxy = request.node
     guard let reply: ProxyReply = try request.reply() else {
-      throw violation(.settingsAcknowledged, "n\(proxy) received its settings and did not reply immediately.", at: [proxy])
+      throw violation(
+        .settingsAcknowledged, "n\(proxy) received its settings and did not reply immediately.", at: [proxy])
     }
     try require(
-reply == .inUse, .settingsReply,
-"n\(proxy) must reply to its settings with `.inUse`, but its reply was: \(reply.message).", at: [proxy])
+      reply == .inUse, .settingsReply,
+      "n\(proxy) must reply to its settings with `.inUse`, but its reply was: \(reply.message).", at: [proxy])
   }
 
   /// Every call whose time is over must have ended.
@@ -84,11 +88,14 @@ reply == .inUse, .settingsReply,
   private func note(_ news: ServiceNews, at time: Int) throws {
     switch news {
     case .passed(let call):
-      guard call.route.isEmpty else { throw violation( .callForwardedUnchanged.headed("A call reaches its service with an empty route"),
-"""
+      guard call.route.isEmpty else {
+        throw violation(
+          .callForwardedUnchanged.headed("A call reaches its service with an empty route"),
+          """
           \(call.question) reached its service with hops left in its route. The route must be empty at the \
           service.
-          """, atProxy: ProxyClients.front, calls: [call.question]) }
+          """, atProxy: ProxyClients.front, calls: [call.question])
+      }
       try blaming {
         try rules.arrived(
           call.question, at: time, timeLeft: Int(call.timeLeft / .microseconds(1)),
@@ -99,16 +106,17 @@ reply == .inUse, .settingsReply,
       rules.said(ProxyRules.Saying(outcome), to: question, attempt: trace?.attemptIndex, at: time)
     case .asked(let question):
       throw violation(
-.callForwardedWithPass,
-"A service received \(question) without its remaining time. Forward calls with `.pass`, not `.ask`.", atProxy: ProxyClients.front, calls: [question])
+        .callForwardedWithPass,
+        "A service received \(question) without its remaining time. Forward calls with `.pass`, not `.ask`.",
+        atProxy: ProxyClients.front, calls: [question])
     }
   }
 
   private func note(_ reply: ProxyReply, of call: ProxyRules.Call, _ node: Int, at time: Int) throws {
     guard let ending = ProxyRules.Ending(reply) else {
       throw violation(
-.settingsReply,
-"""
+        .settingsReply,
+        """
         n\(node) replied to the call \(call.name) with \"\(reply.message)\", which is valid only as a reply to \
         settings.
         """, atProxy: node, calls: [call.name])
@@ -116,8 +124,12 @@ reply == .inUse, .settingsReply,
     if case .answered(let answer) = reply {
       let service = ProxyClients.names.firstIndex(of: call.service).map { ProxyClients.services[$0] } ?? 0
       let expected = Manner.answer(to: call.name, of: NodeID(service))
-      guard answer == expected else { throw violation( .serviceReplyPassedOn,
-"The client got \"\(answer)\" for \(call.name), but the answer from \(call.service) is \"\(expected)\".", atProxy: node, calls: [call.name]) }
+      guard answer == expected else {
+        throw violation(
+          .serviceReplyPassedOn,
+          "The client got \"\(answer)\" for \(call.name), but the answer from \(call.service) is \"\(expected)\".",
+          atProxy: node, calls: [call.name])
+      }
     }
     try blaming { try rules.told(ending, of: call.name, at: time) }
     trace?.told(ending, of: call, at: time)

@@ -14,7 +14,8 @@ struct ProxyResponses: Checker {
     let back = ProxyClients.back
     let time = event.microseconds
     switch event.kind {
-    case .received(let message) where message.from == front && message.to == back: arrivals = recentArrivals(at: time) + [time]
+    case .received(let message) where message.from == front && message.to == back:
+      arrivals = recentArrivals(at: time) + [time]
     case .sent(let message, _) where message.from == back && message.to == front:
       switch message.kind {
       case "busy":

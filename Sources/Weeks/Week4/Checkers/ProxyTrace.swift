@@ -64,7 +64,8 @@ final class ProxyTrace {
     }
     switch event.kind {
     case .timerFired(let timer): handled = work[node]?.removeValue(forKey: timer)
-    case .timerSet(let timer) where ProxyClients.services.contains(node): work[node, default: [:]][timer] = handled
+    case .timerSet(let timer) where ProxyClients.services.contains(node):
+      work[node, default: [:]][timer] = handled
     case .received(let message):
       handled = messages[message.id]
       if node == proxy, let handled { add(.received(handled), at: event.microseconds) }

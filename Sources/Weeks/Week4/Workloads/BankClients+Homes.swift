@@ -16,7 +16,8 @@ extension BankClients {
     let account = accounts[0]
     let others = accounts.filter { $0.home != account.home }
     // Transfers out of this one are not refused, unless linked withdrawals have emptied the whole bank.
-    let richest = others.max { checker.ledger.balance(of: "\($0)") < checker.ledger.balance(of: "\($1)") } ?? accounts[1]
+    let richest =
+      others.max { checker.ledger.balance(of: "\($0)") < checker.ledger.balance(of: "\($1)") } ?? accounts[1]
     let coordinator = trial.choices.element(of: others).home.number
     try requireStorage(of: account, payingFrom: richest, through: coordinator)
     try requireNoCommitWithoutHome(of: account, along: richest, through: coordinator)
@@ -37,7 +38,8 @@ extension BankClients {
     // A balance is too small to weigh, but changing it takes a write.
     let write = trial.watch(Watch(.persisted, on: home)) { _, _ in }
     guard try serve(.transfer(cents: 1, from: source, to: account), at: coordinator) == .done else { return }
-    let hasWritten = try trial.advance(until: { trial.hits(of: write) > 0 }, withinMilliseconds: BankBounds.settleMilliseconds)
+    let hasWritten = try trial.advance(
+      until: { trial.hits(of: write) > 0 }, withinMilliseconds: BankBounds.settleMilliseconds)
     if !hasWritten { throw checker.unstoredTransfer(to: account) }
     // A node that saves only the latest request has lost the notes by now.
     try trial.require(
@@ -78,7 +80,7 @@ extension BankClients {
         try notes(of: other, through: coordinator, number: 2).map { $0.count > before.count } ?? false
     }
     guard hasCommitted else { return }
-throw checker.committed(operation, withoutHomeOf: account, through: coordinator)
+    throw checker.committed(operation, withoutHomeOf: account, through: coordinator)
   }
 
   /// Nil if the read aborts or waits, as it may for a lock.

@@ -42,7 +42,9 @@ extension BankClients {
   /// Reads all balances and notes, which must be what the clients were told.
   private func readBack() throws {
     if case .balances(let cents) = try serve(.readAll) { try checker.requireBalances(cents) }
-    if case .notes(let found) = try serve(.transaction(AccountID.all.map { .read($0) })) { try checker.requireNotes(found) }
+    if case .notes(let found) = try serve(.transaction(AccountID.all.map { .read($0) })) {
+      try checker.requireNotes(found)
+    }
   }
 
   /// Without faults, the restart in `requireGoals` is enough to check durability.

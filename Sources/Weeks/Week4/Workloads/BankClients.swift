@@ -21,7 +21,8 @@ final class BankClients: ClientWorkload {
 
   /// - Parameter isCalm: Whether there are no faults, so that each request must be answered in time.
   init(_ trial: Trial, clients: Int = 8, isCalm: Bool = false, level: IsolationLevel = .snapshotIsolation) {
-    pool = ClientPool(trial, clients: clients, timeoutMilliseconds: isCalm ? BankBounds.answerMilliseconds : nil)
+    pool = ClientPool(
+      trial, clients: clients, timeoutMilliseconds: isCalm ? BankBounds.answerMilliseconds : nil)
     checker = BankChecker(trial, isCalm: isCalm, level: level)
     self.clients = Array(repeating: Client(), count: clients)
   }
@@ -93,7 +94,8 @@ final class BankClients: ClientWorkload {
     attempt.operation.abandonAttempts()
     if clients[client].choices.chance(partsPerMillion: 300_000) {
       // Other clients get much done meanwhile.
-      entry.repeatsAtMilliseconds = trial.nowMilliseconds + clients[client].choices.next(in: 500...(trial.isComposed ? 8_000 : 3_000))
+      entry.repeatsAtMilliseconds =
+        trial.nowMilliseconds + clients[client].choices.next(in: 500...(trial.isComposed ? 8_000 : 3_000))
     } else {
       send(attempt.operation)
     }
@@ -108,7 +110,9 @@ final class BankClients: ClientWorkload {
 
   /// Lets a client retry its latest request, if that changed something.
   func retryLatestWrite(of client: Int) {
-    guard let operation = clients[client].latest, operation.details.reply?.isDone(of: operation.details.operation) == true else { return }
+    guard let operation = clients[client].latest,
+      operation.details.reply?.isDone(of: operation.details.operation) == true
+    else { return }
     operation.details.wasRepeated = true
     pool.reopen(operation)
     send(operation)
@@ -160,7 +164,8 @@ final class BankClients: ClientWorkload {
 
   private func rest(_ client: Int) {
     pool.restsUntil[client] =
-      clients[client].actsOnce ? .max : trial.nowMilliseconds + clients[client].choices.next(in: habits.restMilliseconds)
+      clients[client].actsOnce
+      ? .max : trial.nowMilliseconds + clients[client].choices.next(in: habits.restMilliseconds)
   }
 
   /// Makes an attempt, unless the coordinator is down.

@@ -183,7 +183,8 @@ final class CallerClients: Workload {
     count += 1
     let name = question == "c\(count)" ? question : "\(question) #\(count)"
     let body = CallerRequest.call(service: NodeID(Self.services[service]), question: question)
-    checker.expect(trial.send(body, to: Self.caller, afterMicroseconds: 1), named: name, asking: question, of: service)
+    checker.expect(
+      trial.send(body, to: Self.caller, afterMicroseconds: 1), named: name, asking: question, of: service)
   }
 
   /// How a service deals with the next question. Whatever comes in time comes well before the timeout, and on one side of what

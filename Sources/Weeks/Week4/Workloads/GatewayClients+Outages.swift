@@ -28,7 +28,7 @@ extension GatewayClients {
       requests += [ask(for: 1), ask(for: users)]
     }
     try settle()
-try checker.requireIsolation(of: requests, from: Array(down))
+    try checker.requireIsolation(of: requests, from: Array(down))
   }
 
   /// Requests pages steadily while both instances of a service fail. The gateway must skip them, but not for too long.
@@ -50,7 +50,7 @@ try checker.requireIsolation(of: requests, from: Array(down))
         if outcome == .fails { try checker.requireProbes(of: part, since: start) }
       }
       try settle()
-if !hasSkipped { throw checker.neverSkipped(part, pages: pages) }
+      if !hasSkipped { throw checker.neverSkipped(part, pages: pages) }
     }
   }
 

@@ -67,7 +67,7 @@ extension GatewayClients {
           stale.removeAll { checker.page(for: request)?.page[$0].isFresh == true }
         }
         try settle()
-try checker.requireNoStaleParts(stale, healthySide: side, pages: pages, restMilliseconds: rest)
+        try checker.requireNoStaleParts(stale, healthySide: side, pages: pages, restMilliseconds: rest)
       }
     }
   }
@@ -81,14 +81,14 @@ try checker.requireNoStaleParts(stale, healthySide: side, pages: pages, restMill
 
   /// After enough pages to close every breaker, a burst of pages must be entirely fresh.
   func requireGoals() throws {
-      for page in 0..<16 {
-        ask(for: page % 9 + 1)
-        try trial.advance(milliseconds: 350)
-      }
-      let requests = (0..<trial.choices.element(of: [1, 4, 30])).map { _ in
-        ask(for: trial.choices.next(in: 1...9))
-      }
-      try settle()
-      for page in requests.compactMap(checker.page) { try checker.requireFresh(page) }
+    for page in 0..<16 {
+      ask(for: page % 9 + 1)
+      try trial.advance(milliseconds: 350)
+    }
+    let requests = (0..<trial.choices.element(of: [1, 4, 30])).map { _ in
+      ask(for: trial.choices.next(in: 1...9))
+    }
+    try settle()
+    for page in requests.compactMap(checker.page) { try checker.requireFresh(page) }
   }
 }

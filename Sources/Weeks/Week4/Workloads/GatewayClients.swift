@@ -29,7 +29,8 @@ final class GatewayClients: Workload {
   @discardableResult
   func ask(for user: Int) -> SentRequest {
     trial.note(operation: "page")
-    let request = trial.send(PageRequest(user: name(of: user)), to: Self.gateway, afterMicroseconds: 1, isStep: true)
+    let request = trial.send(
+      PageRequest(user: name(of: user)), to: Self.gateway, afterMicroseconds: 1, isStep: true)
     checker.expect(request, for: name(of: user))
     return request
   }

@@ -17,7 +17,8 @@ struct GatewayPromise {
   init(_ clients: GatewayClients) {
     self.clients = clients
     monkey = ChaosMonkey(
-      clients.trial, targets: GatewayClients.instances, times: Self.warmUpMilliseconds..<Self.lengthMilliseconds,
+      clients.trial, targets: GatewayClients.instances,
+      times: Self.warmUpMilliseconds..<Self.lengthMilliseconds,
       intervalMilliseconds: 2_000, percent: 10, lengthMilliseconds: 1_000...4_000, healthy: Self.healthy)
   }
 

@@ -14,17 +14,17 @@ extension HealingClients {
   }
 
   func requireGoals() throws {
-      try requireNumber(withinMilliseconds: recoveryMilliseconds)
-      try finishUpgrade(since: lastFaultMicroseconds)
-      try requireTrustInAll()
-      guard testsUpgrades, trial.lostNodes.isEmpty else { return }
-      // Delayed commands have arrived by then, and the clients have made any old primary step down.
-      newcomers = 1
-      try work(milliseconds: 4_000)
-      try settle()
-      planUpgrades()
-      try upgrade(to: checker.version + 1)
-      try settle()
+    try requireNumber(withinMilliseconds: recoveryMilliseconds)
+    try finishUpgrade(since: lastFaultMicroseconds)
+    try requireTrustInAll()
+    guard testsUpgrades, trial.lostNodes.isEmpty else { return }
+    // Delayed commands have arrived by then, and the clients have made any old primary step down.
+    newcomers = 1
+    try work(milliseconds: 4_000)
+    try settle()
+    planUpgrades()
+    try upgrade(to: checker.version + 1)
+    try settle()
   }
 
   /// The supervisor must continue with a new epoch, and must not expect an upgrade that is complete to do anything.

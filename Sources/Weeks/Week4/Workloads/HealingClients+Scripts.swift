@@ -9,7 +9,7 @@ extension HealingClients {
     try trial.always {
       let hasPrimary = try trial.advance(
         until: { !leaders.isEmpty }, withinMilliseconds: HealingBounds.failoverMilliseconds)
-if !hasPrimary { throw checker.noPrimary() }
+      if !hasPrimary { throw checker.noPrimary() }
       try trial.advance(milliseconds: trial.choices.next(in: 2_000...4_000))
     }
     try work(milliseconds: 200)
@@ -22,8 +22,8 @@ if !hasPrimary { throw checker.noPrimary() }
     // A smaller run may have left out the crash.
     guard !trial.isUp[node] else { return }
     try trial.always {
-_ = try trial.advance(until: { checker.suspicions.isSuspected(node) }, withinMilliseconds: limit + 10)
-try checker.requireSuspicion(of: node, withinMilliseconds: limit)
+      _ = try trial.advance(until: { checker.suspicions.isSuspected(node) }, withinMilliseconds: limit + 10)
+      try checker.requireSuspicion(of: node, withinMilliseconds: limit)
     }
   }
 

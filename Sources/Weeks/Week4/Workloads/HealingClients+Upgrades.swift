@@ -22,7 +22,9 @@ extension HealingClients {
 
   /// The operator asks again when the supervisor has restarted without replying.
   func retryUpgrade() {
-    guard let request = checker.upgradeRequest, !request.isAnswered, trial.isUp[Self.supervisor], request.isInterrupted else { return }
+    guard let request = checker.upgradeRequest, !request.isAnswered, trial.isUp[Self.supervisor],
+      request.isInterrupted
+    else { return }
     sendUpgrade()
   }
 
@@ -33,7 +35,7 @@ extension HealingClients {
       until: { checker.upgradeRequest?.isAnswered == true },
       withinMilliseconds: HealingBounds.upgradeSeconds * 1_000 - (trial.nowMicroseconds - start) / 1_000)
     checker.upgradeRequest = nil
-try checker.requireUpgrade(isDone: isDone)
+    try checker.requireUpgrade(isDone: isDone)
   }
 
   /// A request to a supervisor that is down is lost, and is repeated after its restart.

@@ -66,7 +66,8 @@ final class HealingClients: ClientWorkload {
   @discardableResult
   func addClient() -> ClientOperation<NumberOrder> {
     clientCount += 1
-    return pool.open(NumberOrder(client: "c\(clientCount)", sinceMicroseconds: trial.nowMicroseconds), by: nil)
+    return pool.open(
+      NumberOrder(client: "c\(clientCount)", sinceMicroseconds: trial.nowMicroseconds), by: nil)
   }
 
   /// Lets some new clients ask one instance, and wait there.
@@ -94,6 +95,8 @@ final class HealingClients: ClientWorkload {
     trial.note(operation: "get-number")
     operation.abandonAttempts()
     // At any moment until the next step.
-    pool.send(NumberRequest(), to: node, for: operation, afterMicroseconds: trial.choices.next(in: 1...Self.stepMilliseconds * 1_000))
+    pool.send(
+      NumberRequest(), to: node, for: operation,
+      afterMicroseconds: trial.choices.next(in: 1...Self.stepMilliseconds * 1_000))
   }
 }

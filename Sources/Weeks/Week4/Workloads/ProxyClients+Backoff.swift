@@ -31,7 +31,7 @@ extension ProxyClients {
         manners: manners)
     }
     try settle(milliseconds: limits.reduce(3_000, +))
-try checker.requireFullJitter(ofCalls: Self.sampleSize, limits: limits, after: failure, at: directRoute[0])
+    try checker.requireFullJitter(
+      ofCalls: Self.sampleSize, limits: limits, after: failure, at: directRoute[0])
   }
 }
-

@@ -29,9 +29,11 @@ final class ProxyClients: Workload {
   init(_ trial: Trial, _ settings: ProxySettings, testing proxy: Int? = nil) {
     self.trial = trial
     self.settings = settings
-    let tested = trial.isComposed ? proxy ?? Swarm(trial).shape("tested-proxy", Self.front, or: Self.back) : nil
+    let tested =
+      trial.isComposed ? proxy ?? Swarm(trial).shape("tested-proxy", Self.front, or: Self.back) : nil
     let unlimited = ProxySettings(attemptMilliseconds: 1_000_000, retryReserve: 0, permits: 1_000)
-    settingsByProxy = Dictionary(uniqueKeysWithValues: Self.chain.map { ($0, tested == nil || tested == $0 ? settings : unlimited) })
+    settingsByProxy = Dictionary(
+      uniqueKeysWithValues: Self.chain.map { ($0, tested == nil || tested == $0 ? settings : unlimited) })
     checker = ProxyChecker(trial, settings, modelling: tested)
   }
 
@@ -111,15 +113,15 @@ final class ProxyClients: Workload {
   /// As many simultaneous calls as there are permits and queue slots must all be answered.
   func requireGoals() throws {
     if trial.isComposed { return try requireCapacity() }
-      // Whatever was under way is over.
-      try settle(milliseconds: 5_000)
-      for (service, proxies) in [(0, [Self.front]), (1, [Self.front]), (0, [Self.front, Self.back])] {
-        guard !trial.lostNodes.contains(Self.services[service]) else { continue }
-        let names = (0..<settings.permits + settings.places).map { _ in
-          ask(service, through: proxies, within: 5_000)
-        }
-        try trial.advance(milliseconds: 4_000)
-try checker.requireAnswered(names, by: service)
+    // Whatever was under way is over.
+    try settle(milliseconds: 5_000)
+    for (service, proxies) in [(0, [Self.front]), (1, [Self.front]), (0, [Self.front, Self.back])] {
+      guard !trial.lostNodes.contains(Self.services[service]) else { continue }
+      let names = (0..<settings.permits + settings.places).map { _ in
+        ask(service, through: proxies, within: 5_000)
       }
+      try trial.advance(milliseconds: 4_000)
+      try checker.requireAnswered(names, by: service)
+    }
   }
 }
