@@ -15,13 +15,13 @@ extension Stage {
     "1A.elect", "a cluster elects one leader and keeps it", points: 3,
     bound: "the same leader for at least \(RaftBounds.stableSeconds) s", program: "raft",
     clusterSizes: [3, 4, 5, 7], recovers: false,
-    workload: { RaftCluster($0, in: .leaderElection) }
-  ) { trial, cluster in
-    let leader = try cluster.awaitLeader()
-    let term = cluster.term(leader)
-    try trial.advance(milliseconds: RaftBounds.stableSeconds * 1_000)
-    try cluster.checker.requireStillLeader(leader, term: term)
-  }
+    workload: { RaftCluster($0, in: .leaderElection) },
+    script: { trial, cluster in
+      let leader = try cluster.awaitLeader()
+      let term = cluster.term(leader)
+      try trial.advance(milliseconds: RaftBounds.stableSeconds * 1_000)
+      try cluster.checker.requireStillLeader(leader, term: term)
+    })
 
   private static let reelect = Scenario(
     "1A.reelect", "re-election after the leader crashes or is isolated", points: 3, program: "raft",
@@ -71,18 +71,18 @@ extension Stage {
   private static let seven = Scenario(
     "1A.seven", "three of seven nodes are repeatedly isolated", points: 2, program: "raft",
     clusterSizes: [7], recovers: false,
-    workload: { RaftCluster($0, in: .leaderElection) }
-  ) { trial, cluster in
-    try cluster.awaitLeader()
-    for _ in 0..<6 {
-      let cut = Array(trial.choices.shuffled(Array(trial.nodes)).prefix(3))
-      trial.isolate(cut)
-      try cluster.awaitLeader(among: trial.nodes.filter { !cut.contains($0) })
-      try trial.advance(milliseconds: trial.choices.next(in: 0...500))
-    }
-    trial.heal()
-    try cluster.awaitLeader()
-  }
+    workload: { RaftCluster($0, in: .leaderElection) },
+    script: { trial, cluster in
+      try cluster.awaitLeader()
+      for _ in 0..<6 {
+        let cut = Array(trial.choices.shuffled(Array(trial.nodes)).prefix(3))
+        trial.isolate(cut)
+        try cluster.awaitLeader(among: trial.nodes.filter { !cut.contains($0) })
+        try trial.advance(milliseconds: trial.choices.next(in: 0...500))
+      }
+      trial.heal()
+      try cluster.awaitLeader()
+    })
 
   private static let tie = Scenario(
     "1A.tie", "split votes are resolved", points: 2, program: "raft", clusterSizes: [3, 4, 5],
@@ -135,13 +135,13 @@ extension Stage {
     "1A.idle", "few messages and no new terms when idle", points: 2,
     bound: "\(idleMessages.lowerBound) to \(idleMessages.upperBound) messages per second", program: "raft",
     clusterSizes: [3], recovers: false,
-    workload: { RaftCluster($0, in: .leaderElection) }
-  ) { trial, cluster in
-    let leader = try cluster.awaitLeader()
-    let before = trial.messagesSent.values.reduce(0, +)
-    let term = cluster.term(leader)
-    try trial.advance(milliseconds: 10_000)
-    let perSecond = (trial.messagesSent.values.reduce(0, +) - before) / 10
-    try cluster.checker.requireIdleLeader(leader, term: term, messagesPerSecond: perSecond)
-  }
+    workload: { RaftCluster($0, in: .leaderElection) },
+    script: { trial, cluster in
+      let leader = try cluster.awaitLeader()
+      let before = trial.messagesSent.values.reduce(0, +)
+      let term = cluster.term(leader)
+      try trial.advance(milliseconds: 10_000)
+      let perSecond = (trial.messagesSent.values.reduce(0, +) - before) / 10
+      try cluster.checker.requireIdleLeader(leader, term: term, messagesPerSecond: perSecond)
+    })
 }

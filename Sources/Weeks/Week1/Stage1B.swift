@@ -15,12 +15,12 @@ extension Stage {
   private static let agree = Scenario(
     "1B.agree", "all nodes apply the proposed commands in the same order", points: 3, program: "raft",
     clusterSizes: [3, 4, 5, 7], recovers: false,
-    workload: { RaftCluster($0, in: .logReplication) }
-  ) { _, cluster in
-    try cluster.awaitLeader()
-    try cluster.agree(on: 10)
-    try cluster.requireAnswers()
-  }
+    workload: { RaftCluster($0, in: .logReplication) },
+    script: { _, cluster in
+      try cluster.awaitLeader()
+      try cluster.agree(on: 10)
+      try cluster.requireAnswers()
+    })
 
   private static let followers = Scenario(
     "1B.followers", "followers are isolated and then reconnect", points: 3, program: "raft",
@@ -117,13 +117,13 @@ extension Stage {
     "1B.concurrent", "many concurrent proposals", points: 1,
     bound: "all applied within \(RaftBounds.concurrentSeconds) s", program: "raft", clusterSizes: [3, 5],
     recovers: false,
-    workload: { RaftCluster($0, in: .logReplication) }
-  ) { _, cluster in
-    let leader = try cluster.awaitLeader()
-    let term = cluster.term(leader)
-    let commands = (0..<20).map { _ in cluster.propose(to: leader) }
-    try cluster.checker.requireConcurrentCommands(commands, at: leader, term: term)
-  }
+    workload: { RaftCluster($0, in: .logReplication) },
+    script: { _, cluster in
+      let leader = try cluster.awaitLeader()
+      let term = cluster.term(leader)
+      let commands = (0..<20).map { _ in cluster.propose(to: leader) }
+      try cluster.checker.requireConcurrentCommands(commands, at: leader, term: term)
+    })
 
   private static let deaf = Scenario(
     "1B.deaf", "commits continue despite a send-only node with a fast clock", points: 1,
@@ -251,47 +251,47 @@ extension Stage {
     bound: "at most \(RaftBounds.mostMessagesForTenCommands) messages, not counting heartbeats",
     program: "raft",
     clusterSizes: [3], recovers: false,
-    workload: { RaftCluster($0, in: .logReplication) }
-  ) { trial, cluster in
-    try cluster.awaitLeader()
-    try cluster.agree(on: 1)
-    let idleStart = trial.messagesSent.values.reduce(0, +)
-    try trial.advance(milliseconds: 1_000)
-    let idle = trial.messagesSent.values.reduce(0, +) - idleStart
-    let start = trial.messagesSent.values.reduce(0, +)
-    let startTime = trial.nowMilliseconds
-    try cluster.agree(on: 10)
-    let elapsed = trial.nowMilliseconds - startTime
-    let used = trial.messagesSent.values.reduce(0, +) - start - idle * elapsed / 1_000
-    try trial.measure(
-      "messages for ten commands", used, .atMost(RaftBounds.mostMessagesForTenCommands),
-      requirement: .messageBudget)
-  }
+    workload: { RaftCluster($0, in: .logReplication) },
+    script: { trial, cluster in
+      try cluster.awaitLeader()
+      try cluster.agree(on: 1)
+      let idleStart = trial.messagesSent.values.reduce(0, +)
+      try trial.advance(milliseconds: 1_000)
+      let idle = trial.messagesSent.values.reduce(0, +) - idleStart
+      let start = trial.messagesSent.values.reduce(0, +)
+      let startTime = trial.nowMilliseconds
+      try cluster.agree(on: 10)
+      let elapsed = trial.nowMilliseconds - startTime
+      let used = trial.messagesSent.values.reduce(0, +) - start - idle * elapsed / 1_000
+      try trial.measure(
+        "messages for ten commands", used, .atMost(RaftBounds.mostMessagesForTenCommands),
+        requirement: .messageBudget)
+    })
 
   private static let copies = Scenario(
     "1B.copies", "each command is sent to each peer about once", points: 1,
     bound: "at most \(RaftBounds.mostCopiesToAPeer) copies of each 4 KiB command per peer",
     program: "raft",
     clusterSizes: [3, 5], recovers: false,
-    workload: { RaftCluster($0, in: .logReplication, startsNodes: false) }
-  ) { trial, cluster in
-    // Where no message overtakes another, nothing looks lost.
-    trial.setAllLinks(LinkProfile(delayMicroseconds: 5_000...5_000))
-    trial.boot(trial.nodes)
-    let leader = try cluster.awaitLeader()
-    try cluster.agree(on: 1)
-    let count = 20
-    let size = 4_096
-    trial.weighMessages()
-    for _ in 0..<count {
-      // The commands go one at a time, so that batching cannot explain a second copy.
-      let command = cluster.propose(to: leader, payload: Array(repeating: 0x78, count: size))
-      try cluster.checker.requireLargeCommand(command, bytes: size, at: leader)
-    }
-    let most = trial.nodes.filter { $0 != leader }.map { trial.bytesSent[$0] }.max() ?? 0
-    try trial.measure(
-      "KiB sent to one peer for \(count) commands of 4 KiB", most / 1_024,
-      .atMost(RaftBounds.mostCopiesToAPeer * count * size / 1_024), requirement: .payloadBudget,
-      nodes: [NodeID(leader)])
-  }
+    workload: { RaftCluster($0, in: .logReplication, startsNodes: false) },
+    script: { trial, cluster in
+      // Where no message overtakes another, nothing looks lost.
+      trial.setAllLinks(LinkProfile(delayMicroseconds: 5_000...5_000))
+      trial.boot(trial.nodes)
+      let leader = try cluster.awaitLeader()
+      try cluster.agree(on: 1)
+      let count = 20
+      let size = 4_096
+      trial.weighMessages()
+      for _ in 0..<count {
+        // The commands go one at a time, so that batching cannot explain a second copy.
+        let command = cluster.propose(to: leader, payload: Array(repeating: 0x78, count: size))
+        try cluster.checker.requireLargeCommand(command, bytes: size, at: leader)
+      }
+      let most = trial.nodes.filter { $0 != leader }.map { trial.bytesSent[$0] }.max() ?? 0
+      try trial.measure(
+        "KiB sent to one peer for \(count) commands of 4 KiB", most / 1_024,
+        .atMost(RaftBounds.mostCopiesToAPeer * count * size / 1_024), requirement: .payloadBudget,
+        nodes: [NodeID(leader)])
+    })
 }

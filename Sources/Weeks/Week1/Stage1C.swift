@@ -14,34 +14,34 @@ extension Stage {
   private static let restart = Scenario(
     "1C.restart", "one node, a majority, then all nodes crash and restart", points: 2, program: "raft",
     clusterSizes: [3, 4, 5], recovers: false,
-    workload: { RaftCluster($0, in: .persistence) }
-  ) { trial, cluster in
-    for count in [1, trial.majority, trial.nodeCount, trial.nodeCount] {
-      try cluster.awaitLeader()
+    workload: { RaftCluster($0, in: .persistence) },
+    script: { trial, cluster in
+      for count in [1, trial.majority, trial.nodeCount, trial.nodeCount] {
+        try cluster.awaitLeader()
+        try cluster.agree(on: 2)
+        let down = Array(trial.choices.shuffled(Array(trial.nodes)).prefix(count))
+        for node in down { trial.crash(node) }
+        try trial.advance(milliseconds: trial.choices.next(in: 0...800))
+        trial.boot(down)
+      }
       try cluster.agree(on: 2)
-      let down = Array(trial.choices.shuffled(Array(trial.nodes)).prefix(count))
-      for node in down { trial.crash(node) }
-      try trial.advance(milliseconds: trial.choices.next(in: 0...800))
-      trial.boot(down)
-    }
-    try cluster.agree(on: 2)
-  }
+    })
 
   private static let between = Scenario(
     "1C.between", "nodes crash between two effects of one handler", points: 4, seeds: 200, program: "raft",
     clusterSizes: [3, 4, 5],
-    workload: { RaftCluster($0, in: .persistence, startsNodes: false) }
-  ) { trial, cluster in
-    // A node may crash in any handler that changes its term, its vote or its log.
-    let crashes = StatusCrashes(trial, whenChanged: [.term, .vote, .lastIndex], partsPerMillion: 120_000)
-    trial.boot(trial.nodes)
-    for _ in 0..<25 {
-      cluster.proposeToLeaders(trial.choices.next(in: 0...3))
-      try trial.advance(milliseconds: trial.choices.next(in: 1...200))
-      trial.boot(trial.nodes.filter { !trial.isUp[$0] && trial.choices.chance(partsPerMillion: 500_000) })
-    }
-    try crashes.end()
-  }
+    workload: { RaftCluster($0, in: .persistence, startsNodes: false) },
+    script: { trial, cluster in
+      // A node may crash in any handler that changes its term, its vote or its log.
+      let crashes = StatusCrashes(trial, whenChanged: [.term, .vote, .lastIndex], partsPerMillion: 120_000)
+      trial.boot(trial.nodes)
+      for _ in 0..<25 {
+        cluster.proposeToLeaders(trial.choices.next(in: 0...3))
+        try trial.advance(milliseconds: trial.choices.next(in: 1...200))
+        trial.boot(trial.nodes.filter { !trial.isUp[$0] && trial.choices.chance(partsPerMillion: 500_000) })
+      }
+      try crashes.end()
+    })
 
   private static let votes = Scenario(
     "1C.votes", "nodes crash right after granting a vote", points: 3, seeds: 150, program: "raft",
@@ -108,40 +108,41 @@ extension Stage {
   private static let falling = Scenario(
     "1C.falling", "leaders crash right after appending an entry", points: 2, program: "raft",
     clusterSizes: [5],
-    workload: { RaftCluster($0, in: .persistence) }
-  ) { trial, cluster in
-    try cluster.awaitLeader()
-    for _ in 0..<40 {
-      cluster.proposeToLeaders(1)
-      // Short enough that an entry often reaches some of the others only.
-      try trial.advance(
-        milliseconds: trial.choices.next(in: 1...(trial.choices.chance(partsPerMillion: 100_000) ? 700 : 14)))
-      if let leader = cluster.leader(among: Array(trial.nodes)),
-        trial.choices.chance(partsPerMillion: 700_000)
-      {
-        trial.crash(leader)
-        try trial.advance(milliseconds: 1)
+    workload: { RaftCluster($0, in: .persistence) },
+    script: { trial, cluster in
+      try cluster.awaitLeader()
+      for _ in 0..<40 {
+        cluster.proposeToLeaders(1)
+        // Short enough that an entry often reaches some of the others only.
+        try trial.advance(
+          milliseconds: trial.choices.next(
+            in: 1...(trial.choices.chance(partsPerMillion: 100_000) ? 700 : 14)))
+        if let leader = cluster.leader(among: Array(trial.nodes)),
+          trial.choices.chance(partsPerMillion: 700_000)
+        {
+          trial.crash(leader)
+          try trial.advance(milliseconds: 1)
+        }
+        let down = trial.nodes.filter { !trial.isUp[$0] }
+        if trial.nodeCount - down.count < trial.majority { trial.boot(trial.choices.element(of: down)) }
+        _ = try trial.advance(
+          until: { cluster.leader(among: Array(trial.nodes)) != nil }, withinMilliseconds: 1_500,
+          stepMilliseconds: 3)
       }
-      let down = trial.nodes.filter { !trial.isUp[$0] }
-      if trial.nodeCount - down.count < trial.majority { trial.boot(trial.choices.element(of: down)) }
-      _ = try trial.advance(
-        until: { cluster.leader(among: Array(trial.nodes)) != nil }, withinMilliseconds: 1_500,
-        stepMilliseconds: 3)
-    }
-  }
+    })
 
   private static let unreliable = Scenario(
     "1C.unreliable", "message loss, duplicates, long delays and reordering", points: 2, program: "raft",
     clusterSizes: [3, 5],
-    workload: { RaftCluster($0, in: .persistence, startsNodes: false) }
-  ) { trial, cluster in
-    trial.setAllLinks(.harsh)
-    trial.boot(trial.nodes)
-    for _ in 0..<40 {
-      cluster.proposeToLeaders(trial.choices.next(in: 1...3))
-      try trial.advance(milliseconds: trial.choices.next(in: 10...300))
-    }
-  }
+    workload: { RaftCluster($0, in: .persistence, startsNodes: false) },
+    script: { trial, cluster in
+      trial.setAllLinks(.harsh)
+      trial.boot(trial.nodes)
+      for _ in 0..<40 {
+        cluster.proposeToLeaders(trial.choices.next(in: 1...3))
+        try trial.advance(milliseconds: trial.choices.next(in: 10...300))
+      }
+    })
 
   private static let churn = Scenario(
     "1C.churn", "crashes, partitions and an unreliable network together", points: 3, seeds: 400,

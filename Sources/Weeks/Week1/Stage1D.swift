@@ -15,54 +15,54 @@ extension Stage {
     "1D.compact", "the log is compacted as it grows", points: 2,
     bound: "at most \(RaftBounds.mostAppliedEntries) applied entries in the log", program: "replica",
     clusterSizes: [3, 5], recovers: false,
-    workload: { RaftCluster($0, in: .logCompaction) }
-  ) { trial, cluster in
-    for _ in 0..<8 {
-      try cluster.burst(trial.choices.next(in: 10...40))
-      try cluster.checker.requireCompactLogs()
-    }
-    try cluster.checker.requireSnapshots()
-  }
+    workload: { RaftCluster($0, in: .logCompaction) },
+    script: { trial, cluster in
+      for _ in 0..<8 {
+        try cluster.burst(trial.choices.next(in: 10...40))
+        try cluster.checker.requireCompactLogs()
+      }
+      try cluster.checker.requireSnapshots()
+    })
 
   private static let laggard = Scenario(
     "1D.laggard", "a returning follower needs entries that were compacted", points: 2, program: "replica",
     clusterSizes: [3, 5], recovers: false,
-    workload: { RaftCluster($0, in: .logCompaction) }
-  ) { trial, cluster in
-    for _ in 0..<2 {
-      let leader = try cluster.awaitLeader()
-      let away = trial.choices.element(of: trial.nodes.filter { $0 != leader })
-      let others = trial.nodes.filter { $0 != away }
-      let crashes = trial.choices.chance(partsPerMillion: 500_000)
-      if crashes { trial.crash(away) } else { trial.isolate([away]) }
-      let before = cluster.checker.installations
-      // More than any node may keep, so that only a snapshot brings the laggard up to date.
-      for _ in 0..<5 { try cluster.burst(40, among: others) }
-      if crashes { trial.boot(away) } else { trial.heal() }
-      if trial.isComposed { try cluster.loseReplies(of: away, to: leader) }
-      try cluster.agree(on: 2)
-      try cluster.checker.requireInstallation(at: away, from: leader, beyond: before)
-    }
-  }
+    workload: { RaftCluster($0, in: .logCompaction) },
+    script: { trial, cluster in
+      for _ in 0..<2 {
+        let leader = try cluster.awaitLeader()
+        let away = trial.choices.element(of: trial.nodes.filter { $0 != leader })
+        let others = trial.nodes.filter { $0 != away }
+        let crashes = trial.choices.chance(partsPerMillion: 500_000)
+        if crashes { trial.crash(away) } else { trial.isolate([away]) }
+        let before = cluster.checker.installations
+        // More than any node may keep, so that only a snapshot brings the laggard up to date.
+        for _ in 0..<5 { try cluster.burst(40, among: others) }
+        if crashes { trial.boot(away) } else { trial.heal() }
+        if trial.isComposed { try cluster.loseReplies(of: away, to: leader) }
+        try cluster.agree(on: 2)
+        try cluster.checker.requireInstallation(at: away, from: leader, beyond: before)
+      }
+    })
 
   private static let restart = Scenario(
     "1D.restart", "nodes restart from their snapshots", points: 2, program: "replica",
     clusterSizes: [3, 4, 5], recovers: false,
-    workload: { RaftCluster($0, in: .logCompaction) }
-  ) { trial, cluster in
-    for count in [1, trial.majority, trial.nodeCount, trial.nodeCount] {
-      try cluster.burst(trial.choices.next(in: 20...60))
-      // Now and then the log ends where the snapshot does.
-      if trial.choices.chance(partsPerMillion: 500_000) { try cluster.fillUpToSnapshot() }
-      let down = Array(trial.choices.shuffled(Array(trial.nodes)).prefix(count))
-      for node in down { trial.crash(node) }
-      try trial.advance(milliseconds: trial.choices.next(in: 0...800))
-      trial.boot(down)
-      try cluster.agree(on: 2)
-    }
-    try cluster.checker.requireSnapshots()
-    try cluster.checker.requireRestoredSnapshots()
-  }
+    workload: { RaftCluster($0, in: .logCompaction) },
+    script: { trial, cluster in
+      for count in [1, trial.majority, trial.nodeCount, trial.nodeCount] {
+        try cluster.burst(trial.choices.next(in: 20...60))
+        // Now and then the log ends where the snapshot does.
+        if trial.choices.chance(partsPerMillion: 500_000) { try cluster.fillUpToSnapshot() }
+        let down = Array(trial.choices.shuffled(Array(trial.nodes)).prefix(count))
+        for node in down { trial.crash(node) }
+        try trial.advance(milliseconds: trial.choices.next(in: 0...800))
+        trial.boot(down)
+        try cluster.agree(on: 2)
+      }
+      try cluster.checker.requireSnapshots()
+      try cluster.checker.requireRestoredSnapshots()
+    })
 
   private static let late = Scenario(
     "1D.late", "late and duplicate snapshots overlap a newer log", points: 2, seeds: 200,
@@ -205,20 +205,20 @@ extension Stage {
   private static let between = Scenario(
     "1D.between", "crashes between effects while taking or installing snapshots", points: 2,
     seeds: 200, program: "replica", clusterSizes: [3, 5],
-    workload: { RaftCluster($0, in: .logCompaction, startsNodes: false) }
-  ) { trial, cluster in
-    // A node that takes or installs a snapshot may crash before, between or after the effects of that handler.
-    let crashes = StatusCrashes(trial, whenChanged: [.snapshotIndex], partsPerMillion: 500_000)
-    trial.boot(trial.nodes)
-    for _ in 0..<25 {
-      cluster.proposeToLeaders(trial.choices.next(in: 5...30))
-      try trial.advance(milliseconds: trial.choices.next(in: 20...250))
-      for node in trial.nodes where !trial.isUp[node] && trial.choices.chance(partsPerMillion: 600_000) {
-        trial.boot(node)
+    workload: { RaftCluster($0, in: .logCompaction, startsNodes: false) },
+    script: { trial, cluster in
+      // A node that takes or installs a snapshot may crash before, between or after the effects of that handler.
+      let crashes = StatusCrashes(trial, whenChanged: [.snapshotIndex], partsPerMillion: 500_000)
+      trial.boot(trial.nodes)
+      for _ in 0..<25 {
+        cluster.proposeToLeaders(trial.choices.next(in: 5...30))
+        try trial.advance(milliseconds: trial.choices.next(in: 20...250))
+        for node in trial.nodes where !trial.isUp[node] && trial.choices.chance(partsPerMillion: 600_000) {
+          trial.boot(node)
+        }
       }
-    }
-    try crashes.end()
-  }
+      try crashes.end()
+    })
 
   private static let churn = Scenario(
     "1D.churn", "snapshots under crashes, partitions and message loss", points: 2, seeds: 150,

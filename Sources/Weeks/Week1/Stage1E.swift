@@ -14,22 +14,22 @@ extension Stage {
   private static let serve = Scenario(
     "1E.serve", "one client, one operation after another", points: 3, program: "key-value",
     clusterSizes: [3, 4, 5], recovers: false,
-    workload: { KeyValueClients($0, ClientBehaviour(clients: 1, keys: 2)) }
-  ) { _, clients in
-    try clients.cluster.awaitLeader()
-    try clients.work(untilAnswered: 40)
-    try clients.readAllAndCheck()
-  }
+    workload: { KeyValueClients($0, ClientBehaviour(clients: 1, keys: 2)) },
+    script: { _, clients in
+      try clients.cluster.awaitLeader()
+      try clients.work(untilAnswered: 40)
+      try clients.readAllAndCheck()
+    })
 
   private static let concurrent = Scenario(
     "1E.concurrent", "many concurrent clients", points: 3, program: "key-value", clusterSizes: [3, 5],
     recovers: false,
-    workload: { KeyValueClients($0, ClientBehaviour(clients: 8, keys: 3)) }
-  ) { _, clients in
-    try clients.cluster.awaitLeader()
-    try clients.work(untilAnswered: 150)
-    try clients.readAllAndCheck()
-  }
+    workload: { KeyValueClients($0, ClientBehaviour(clients: 8, keys: 3)) },
+    script: { _, clients in
+      try clients.cluster.awaitLeader()
+      try clients.work(untilAnswered: 150)
+      try clients.readAllAndCheck()
+    })
 
   private static let speed = Scenario(
     "1E.speed", "writes are fast when there are no faults", points: 2,

@@ -63,41 +63,42 @@ extension Stage {
     "1F.abandoned", "a leader aborts a transfer to an unreachable node", points: 1,
     bound: "within \(RaftBounds.abandonMilliseconds) ms", program: "elastic", clusterSizes: [3, 5],
     recovers: false,
-    workload: { RaftCluster($0, in: .administration) }
-  ) { trial, cluster in
-    for _ in 0..<2 {
-      let leader = try cluster.awaitLeader()
-      try cluster.agree(on: 1)
-      let target = trial.choices.element(of: trial.nodes.filter { $0 != leader })
-      let others = trial.nodes.filter { $0 != target }
-      let crashes = trial.choices.chance(partsPerMillion: 500_000)
-      if crashes { trial.crash(target) } else { trial.isolate([target]) }
-      // It lacks an entry that it will not get.
-      cluster.propose(to: leader)
-      try trial.advance(milliseconds: 1)
-      let requests = try cluster.interruptTransfer(
-        from: leader, to: target, follower: others.first { $0 != leader } ?? leader)
-      let limit = RaftBounds.abandonMilliseconds
-      let start = trial.nowMilliseconds
-      var commands: [UInt64] = []
-      try cluster.insist(
-        until: { commands.contains { command in others.allSatisfy { cluster.hasApplied($0, command) } } },
-        everyMilliseconds: 50, withinMilliseconds: 2 * limit,
-        { if let leader = cluster.leader(among: others) { commands.append(cluster.propose(to: leader)) } },
-        otherwise: {
-          cluster.checker.stuckTransfer(from: leader, to: target, among: others, afterMilliseconds: 2 * limit)
-        })
-      try trial.measure(
-        "ms to abort a failed leadership transfer", trial.nowMilliseconds - start,
-        .atMost(limit),
-        requirement: .noProgressLeadershipTransferIsStuck.headed(
-          "A failed leadership transfer is aborted in time"), nodes: [NodeID(leader)])
-      if crashes { trial.boot(target) } else { trial.heal() }
-      try cluster.agree(on: 1)
-      try cluster.checker.requireReplies(to: requests)
-    }
-    try cluster.reElectAfterInterruptedTransfer()
-  }
+    workload: { RaftCluster($0, in: .administration) },
+    script: { trial, cluster in
+      for _ in 0..<2 {
+        let leader = try cluster.awaitLeader()
+        try cluster.agree(on: 1)
+        let target = trial.choices.element(of: trial.nodes.filter { $0 != leader })
+        let others = trial.nodes.filter { $0 != target }
+        let crashes = trial.choices.chance(partsPerMillion: 500_000)
+        if crashes { trial.crash(target) } else { trial.isolate([target]) }
+        // It lacks an entry that it will not get.
+        cluster.propose(to: leader)
+        try trial.advance(milliseconds: 1)
+        let requests = try cluster.interruptTransfer(
+          from: leader, to: target, follower: others.first { $0 != leader } ?? leader)
+        let limit = RaftBounds.abandonMilliseconds
+        let start = trial.nowMilliseconds
+        var commands: [UInt64] = []
+        try cluster.insist(
+          until: { commands.contains { command in others.allSatisfy { cluster.hasApplied($0, command) } } },
+          everyMilliseconds: 50, withinMilliseconds: 2 * limit,
+          { if let leader = cluster.leader(among: others) { commands.append(cluster.propose(to: leader)) } },
+          otherwise: {
+            cluster.checker.stuckTransfer(
+              from: leader, to: target, among: others, afterMilliseconds: 2 * limit)
+          })
+        try trial.measure(
+          "ms to abort a failed leadership transfer", trial.nowMilliseconds - start,
+          .atMost(limit),
+          requirement: .noProgressLeadershipTransferIsStuck.headed(
+            "A failed leadership transfer is aborted in time"), nodes: [NodeID(leader)])
+        if crashes { trial.boot(target) } else { trial.heal() }
+        try cluster.agree(on: 1)
+        try cluster.checker.requireReplies(to: requests)
+      }
+      try cluster.reElectAfterInterruptedTransfer()
+    })
 
   // MARK: Pre-vote
 
@@ -143,61 +144,61 @@ extension Stage {
   private static let oneWay = Scenario(
     "1F.oneway", "a node that misses heartbeats does not disrupt the leader", points: 1,
     bound: "the term does not increase", program: "elastic", clusterSizes: [3, 5], recovers: false,
-    workload: { RaftCluster($0, in: .administration) }
-  ) { trial, cluster in
-    let leader = try cluster.awaitLeader()
-    try cluster.agree(on: 2)
-    let deaf = trial.choices.element(of: trial.nodes.filter { $0 != leader })
-    // It hears everyone else, lacks no entry, and would be elected if the others let it.
-    trial.command(.cut(from: leader, to: deaf, true))
-    try cluster.checker.requireStable(
-      leader, milliseconds: 3 * RaftBounds.longestElectionTimeoutMilliseconds,
-      disruptor: deaf, because: "Only n\(deaf) missed its heartbeats and asked for votes.")
-    trial.heal()
-    try cluster.agree(on: 1)
-  }
+    workload: { RaftCluster($0, in: .administration) },
+    script: { trial, cluster in
+      let leader = try cluster.awaitLeader()
+      try cluster.agree(on: 2)
+      let deaf = trial.choices.element(of: trial.nodes.filter { $0 != leader })
+      // It hears everyone else, lacks no entry, and would be elected if the others let it.
+      trial.command(.cut(from: leader, to: deaf, true))
+      try cluster.checker.requireStable(
+        leader, milliseconds: 3 * RaftBounds.longestElectionTimeoutMilliseconds,
+        disruptor: deaf, because: "Only n\(deaf) missed its heartbeats and asked for votes.")
+      trial.heal()
+      try cluster.agree(on: 1)
+    })
 
   // MARK: Members
 
   private static let members = Scenario(
     "1F.members", "nodes join and leave, one at a time", points: 2, program: "elastic", clusterSizes: [3],
     spareNodes: 2, recovers: false,
-    workload: { RaftCluster($0, in: .administration) }
-  ) { trial, cluster in
-    var members = cluster.firstMembers
-    try cluster.awaitLeader(among: members)
-    try cluster.checker.requireMembersShown()
-    try cluster.agree(on: 3, among: members)
-    for _ in 0..<2 {
-      for node in trial.nodes where !members.contains(node) {
-        members = try cluster.add(node, to: members)
-      }
-      // Any three of the five are enough now.
-      let down = Array(trial.choices.shuffled(members).prefix(2))
-      for node in down { trial.crash(node) }
-      try cluster.agree(on: 2, among: members.filter { !down.contains($0) })
-      trial.boot(down)
-      try cluster.agree(on: 1, among: members)
+    workload: { RaftCluster($0, in: .administration) },
+    script: { trial, cluster in
+      var members = cluster.firstMembers
+      try cluster.awaitLeader(among: members)
+      try cluster.checker.requireMembersShown()
+      try cluster.agree(on: 3, among: members)
       for _ in 0..<2 {
-        let leader = try cluster.awaitLeader(among: members)
-        let leaving = trial.choices.element(of: members.filter { $0 != leader })
-        members = try cluster.remove(leaving, from: members)
+        for node in trial.nodes where !members.contains(node) {
+          members = try cluster.add(node, to: members)
+        }
+        // Any three of the five are enough now.
+        let down = Array(trial.choices.shuffled(members).prefix(2))
+        for node in down { trial.crash(node) }
+        try cluster.agree(on: 2, among: members.filter { !down.contains($0) })
+        trial.boot(down)
+        try cluster.agree(on: 1, among: members)
+        for _ in 0..<2 {
+          let leader = try cluster.awaitLeader(among: members)
+          let leaving = trial.choices.element(of: members.filter { $0 != leader })
+          members = try cluster.remove(leaving, from: members)
+        }
+        // And two of three.
+        let victim = trial.choices.element(of: members)
+        trial.crash(victim)
+        try cluster.agree(on: 2, among: members.filter { $0 != victim })
+        trial.boot(victim)
+        try cluster.agree(on: 1, among: members)
       }
-      // And two of three.
-      let victim = trial.choices.element(of: members)
-      trial.crash(victim)
-      try cluster.agree(on: 2, among: members.filter { $0 != victim })
-      trial.boot(victim)
-      try cluster.agree(on: 1, among: members)
-    }
-    // One alone is a majority as well.
-    while members.count > 1 {
-      let leader = try cluster.awaitLeader(among: members)
-      members = try cluster.remove(
-        trial.choices.element(of: members.filter { $0 != leader }), from: members)
-    }
-    try cluster.agree(on: 2, among: members)
-  }
+      // One alone is a majority as well.
+      while members.count > 1 {
+        let leader = try cluster.awaitLeader(among: members)
+        members = try cluster.remove(
+          trial.choices.element(of: members.filter { $0 != leader }), from: members)
+      }
+      try cluster.agree(on: 2, among: members)
+    })
 
   private static let removed = Scenario(
     "1F.removed", "a leader removes itself and does not disrupt the cluster", points: 1,
@@ -310,30 +311,30 @@ extension Stage {
     "1F.snapshot", "the membership is restored from a snapshot", points: 1, program: "elastic-replica",
     clusterSizes: [3],
     spareNodes: 1, recovers: false,
-    workload: { RaftCluster($0, in: .administration, replicatesLedger: true) }
-  ) { trial, cluster in
-    var members = cluster.firstMembers
-    let leader = try cluster.awaitLeader(among: members)
-    try cluster.checker.requireMembersShown()
-    try cluster.burst(40, among: members)
-    let away = trial.choices.element(of: members.filter { $0 != leader })
-    trial.isolate([away])
-    let present = trial.nodes.filter { $0 != away }
-    members = try cluster.add(trial.nodeCount, to: members, reachable: present)
-    // Afterwards every snapshot covers the entry that made the change.
-    for _ in 0..<5 { try cluster.burst(40, among: present) }
-    let before = cluster.checker.installations
-    trial.heal()
-    try cluster.agree(on: 1)
-    guard cluster.checker.installations > before else {
-      throw NotExercised("n\(away) caught up without a snapshot")
-    }
-    for node in members { trial.crash(node) }
-    try trial.advance(milliseconds: trial.choices.next(in: 1...300))
-    trial.boot(members)
-    try cluster.agree(on: 1)
-    try cluster.checker.requireRestoredMembers(members)
-  }
+    workload: { RaftCluster($0, in: .administration, replicatesLedger: true) },
+    script: { trial, cluster in
+      var members = cluster.firstMembers
+      let leader = try cluster.awaitLeader(among: members)
+      try cluster.checker.requireMembersShown()
+      try cluster.burst(40, among: members)
+      let away = trial.choices.element(of: members.filter { $0 != leader })
+      trial.isolate([away])
+      let present = trial.nodes.filter { $0 != away }
+      members = try cluster.add(trial.nodeCount, to: members, reachable: present)
+      // Afterwards every snapshot covers the entry that made the change.
+      for _ in 0..<5 { try cluster.burst(40, among: present) }
+      let before = cluster.checker.installations
+      trial.heal()
+      try cluster.agree(on: 1)
+      guard cluster.checker.installations > before else {
+        throw NotExercised("n\(away) caught up without a snapshot")
+      }
+      for node in members { trial.crash(node) }
+      try trial.advance(milliseconds: trial.choices.next(in: 1...300))
+      trial.boot(members)
+      try cluster.agree(on: 1)
+      try cluster.checker.requireRestoredMembers(members)
+    })
 
   private static let churn = Scenario(
     "1F.churn", "membership changes under all kinds of faults", points: 2, program: "elastic-replica",

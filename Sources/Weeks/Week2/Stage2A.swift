@@ -35,11 +35,11 @@ extension Stage {
     "2A.vector", "vector clocks distinguish before, after and concurrent", points: 2,
     bound: "every pair of timestamps compares correctly", program: "vector", clusterSizes: [3, 4, 5],
     recovers: false,
-    workload: { ClockRun($0) }
-  ) { trial, run in
-    try run.live()
-    try trial.always(run.checker.requireOrders)
-  }
+    workload: { ClockRun($0) },
+    script: { trial, run in
+      try run.live()
+      try trial.always(run.checker.requireOrders)
+    })
 
   private static let storm = Scenario(
     "2A.storm", "vector clocks with message loss, reordering and crashes", points: 1,
@@ -65,11 +65,11 @@ extension Stage {
     "2A.merge", "a merged vector clock covers the events of both inputs", points: 1,
     bound: "every pair of timestamps compares correctly", program: "vector", clusterSizes: [3, 4, 5],
     recovers: false,
-    workload: { ClockRun($0) }
-  ) { _, run in
-    try run.live()
-    try run.checker.requireMerges()
-  }
+    workload: { ClockRun($0) },
+    script: { _, run in
+      try run.live()
+      try run.checker.requireMerges()
+    })
 
   // MARK: Hybrid logical clocks
 
@@ -79,14 +79,14 @@ extension Stage {
     "2A.servers", "hybrid clocks on three servers with clock skew", points: 1,
     bound: "one wall clock is \(offsets[1]) ms fast, another \(-offsets[2]) ms slow", program: "hybrid",
     clusterSizes: [3], recovers: false,
-    workload: { ClockRun($0, checking: .hybrid()) }
-  ) { trial, run in
-    for (node, offset) in zip(trial.nodes, offsets) {
-      run.setWallClock(of: node, milliseconds: offset)
-    }
-    try run.live()
-    try run.checker.requireHybridOrders()
-  }
+    workload: { ClockRun($0, checking: .hybrid()) },
+    script: { trial, run in
+      for (node, offset) in zip(trial.nodes, offsets) {
+        run.setWallClock(of: node, milliseconds: offset)
+      }
+      try run.live()
+      try run.checker.requireHybridOrders()
+    })
 
   private static let synchronised = Scenario(
     "2A.close", "hybrid clocks stay close to synchronized wall clocks", points: 2,

@@ -44,19 +44,19 @@ extension Stage {
     "\(PlacementBounds.balancedKeys) keys are spread evenly over \(PlacementBounds.balancedNodes) nodes",
     points: 3, bound: "each node owns at most \(PlacementBounds.mostKeysPercent) % of the mean key count",
     program: "placement", clusterSizes: [1], recovers: false,
-    workload: { PlacementRun($0, keys: PlacementBounds.balancedKeys) }
-  ) { trial, run in
-    try run.add(run.servers(PlacementBounds.balancedNodes))
-    let owners = try run.owners()
-    let counts = counts(owners)
-    let mean = PlacementBounds.balancedKeys / PlacementBounds.balancedNodes
-    let fullest = counts.max { ($0.value, $0.key) < ($1.value, $1.key) }
-    try trial.measure(
-      "% of the mean on the fullest node", (fullest?.value ?? 0) * 100 / mean,
-      .atMost(PlacementBounds.mostKeysPercent), requirement: .keysSpreadEvenly,
-      subjects: fullest.map { [Subject(.member, NodeID($0.key))] } ?? [])
-    try run.requireOwnersToStay(owners)
-  }
+    workload: { PlacementRun($0, keys: PlacementBounds.balancedKeys) },
+    script: { trial, run in
+      try run.add(run.servers(PlacementBounds.balancedNodes))
+      let owners = try run.owners()
+      let counts = counts(owners)
+      let mean = PlacementBounds.balancedKeys / PlacementBounds.balancedNodes
+      let fullest = counts.max { ($0.value, $0.key) < ($1.value, $1.key) }
+      try trial.measure(
+        "% of the mean on the fullest node", (fullest?.value ?? 0) * 100 / mean,
+        .atMost(PlacementBounds.mostKeysPercent), requirement: .keysSpreadEvenly,
+        subjects: fullest.map { [Subject(.member, NodeID($0.key))] } ?? [])
+      try run.requireOwnersToStay(owners)
+    })
 
   private static let weights = Scenario(
     "2B.weights", "a node with twice the weight owns twice as many keys", points: 2,
@@ -65,27 +65,27 @@ extension Stage {
       \(PlacementBounds.weightedPercent.upperBound) % of its fair share
       """, program: "placement",
     clusterSizes: [1], recovers: false,
-    workload: { PlacementRun($0, keys: 2_000) }
-  ) { _, run in
-    let servers = run.servers(6)
-    // The first two are sure to differ.
-    for (server, weight) in zip(servers, [1, 4, 3, 2, 2, 4]) { try run.add(server, weight: weight) }
-    var owners: [Int] = []
-    func checkShares() throws {
-      owners = try run.owners()
-      let (counts, weights) = (counts(owners), run.weights[1])
-      let total = weights.values.reduce(0, +)
-      for (server, weight) in weights.sorted(by: { $0.key < $1.key }) {
-        try run.checker.requireShare(counts[server, default: 0], of: server, weight: weight, total: total)
+    workload: { PlacementRun($0, keys: 2_000) },
+    script: { _, run in
+      let servers = run.servers(6)
+      // The first two are sure to differ.
+      for (server, weight) in zip(servers, [1, 4, 3, 2, 2, 4]) { try run.add(server, weight: weight) }
+      var owners: [Int] = []
+      func checkShares() throws {
+        owners = try run.owners()
+        let (counts, weights) = (counts(owners), run.weights[1])
+        let total = weights.values.reduce(0, +)
+        for (server, weight) in weights.sorted(by: { $0.key < $1.key }) {
+          try run.checker.requireShare(counts[server, default: 0], of: server, weight: weight, total: total)
+        }
       }
-    }
-    try checkShares()
-    // A server that is added again has the new weight.
-    try run.add(servers[0], weight: 4)
-    try run.add(servers[1], weight: 1)
-    try checkShares()
-    try run.requireOwnersToStay(owners)
-  }
+      try checkShares()
+      // A server that is added again has the new weight.
+      try run.add(servers[0], weight: 4)
+      try run.add(servers[1], weight: 1)
+      try checkShares()
+      try run.requireOwnersToStay(owners)
+    })
 
   // MARK: Movement
 
@@ -96,20 +96,20 @@ extension Stage {
       \(PlacementBounds.movedPercent.upperBound) % of its fair share
       """, program: "placement",
     clusterSizes: [1], recovers: false,
-    workload: { PlacementRun($0, keys: 600) }
-  ) { trial, run in
-    let servers = run.servers(trial.choices.next(in: 8...11))
-    try run.add(Array(servers.dropLast(3)))
-    var before = try run.lists(3)
-    for server in servers.suffix(3) {
-      try run.add(server)
-      let after = try run.lists(3)
-      try run.checker.requireMinimalMovement(from: before, to: after, joining: server)
-      before = after
-      let taken = after.count { $0[0] == server }
-      try run.checker.requireShare(taken, joining: server, members: run.members().count)
-    }
-  }
+    workload: { PlacementRun($0, keys: 600) },
+    script: { trial, run in
+      let servers = run.servers(trial.choices.next(in: 8...11))
+      try run.add(Array(servers.dropLast(3)))
+      var before = try run.lists(3)
+      for server in servers.suffix(3) {
+        try run.add(server)
+        let after = try run.lists(3)
+        try run.checker.requireMinimalMovement(from: before, to: after, joining: server)
+        before = after
+        let taken = after.count { $0[0] == server }
+        try run.checker.requireShare(taken, joining: server, members: run.members().count)
+      }
+    })
 
   private static let leave = Scenario(
     "2B.leave", "when a node leaves, only its keys move", points: 2,

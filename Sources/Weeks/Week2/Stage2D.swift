@@ -153,20 +153,20 @@ extension Stage {
 
   private static let cart = Scenario(
     "2D.cart", "merging carts loses no items", points: 3, bound: "the same result in any merge order",
-    program: "cart", clusterSizes: [1], recovers: false, workload: { CartClient($0) }
-  ) { trial, run in
-    let items = ["tea", "rice", "soap", "salt"]
-    for _ in 0..<24 {
-      let parents = run.checker.siblings(trial.choices.next(in: 1...3))
-      try run.requireSame(parents)
-      let some = trial.choices.shuffled(items).prefix(2)
-      switch trial.choices.next(in: 0...3) {
-      case 0, 1: try run.change(parents, add: Array(some))
-      case 2: try run.change(parents, remove: Array(some))
-      default: try run.change(parents)
+    program: "cart", clusterSizes: [1], recovers: false, workload: { CartClient($0) },
+    script: { trial, run in
+      let items = ["tea", "rice", "soap", "salt"]
+      for _ in 0..<24 {
+        let parents = run.checker.siblings(trial.choices.next(in: 1...3))
+        try run.requireSame(parents)
+        let some = trial.choices.shuffled(items).prefix(2)
+        switch trial.choices.next(in: 0...3) {
+        case 0, 1: try run.change(parents, add: Array(some))
+        case 2: try run.change(parents, remove: Array(some))
+        default: try run.change(parents)
+        }
       }
-    }
-  }
+    })
 
   private static let chaos = Scenario(
     "2D.chaos", "all faults combined, with deletions", points: 4, seeds: 84, program: "store",

@@ -16,12 +16,13 @@ extension Stage {
     "4A.trip", "five consecutive failures open that service's breaker", points: 2,
     bound: "reject immediately when open; time out after \(notes.timeoutMilliseconds) ms", program: "breaker",
     clusterSizes: [1],
-    workload: { CallerClients($0, notes) }
-  ) { _, clients in
-    try clients.work(rounds: 60)
-  } epilogue: { _, clients in
-    try clients.checker.requireOpenings()
-  }
+    workload: { CallerClients($0, notes) },
+    script: { _, clients in
+      try clients.work(rounds: 60)
+    },
+    epilogue: { _, clients in
+      try clients.checker.requireOpenings()
+    })
 
   private static let probe = Scenario(
     "4A.probe", "after 60 s, one probe is admitted and other calls rejected", points: 2,

@@ -205,9 +205,9 @@ extension Stage {
   private static let promise = Scenario(
     "4C.promise", "a chaos monkey injects random faults into the instances", points: 10,
     bound: "scored in the bands below, over all seeds together", program: "gateway", clusterSizes: [1],
-    isShrunk: false, pool: GatewayPromise.pool, recovers: false, workload: { GatewayClients($0) }
-  ) { _, clients in
-    var promise = GatewayPromise(clients)
-    try promise.run()
-  }
+    isShrunk: false, pool: GatewayPromise.pool, recovers: false, workload: { GatewayClients($0) },
+    script: { _, clients in
+      var promise = GatewayPromise(clients)
+      try promise.run()
+    })
 }

@@ -34,13 +34,13 @@ extension Stage {
     "4D.transfers", "concurrent transfers and reads of all balances", points: 5,
     bound: "at least \(BankBounds.donePercent)% of transfers succeed; \(answerBound)", program: "bank",
     clusterSizes: [BankBounds.nodes],
-    workload: { BankClients($0, clients: 5, isCalm: true) }
-  ) { trial, clients in
-    clients.habits = .init(transfers: 6, readings: 1, cents: 1...20, restMilliseconds: 0...200)
-    try clients.work(milliseconds: 3_000)
-    try clients.settle()
-    try trial.always { try clients.checker.requireTransfers() }
-  }
+    workload: { BankClients($0, clients: 5, isCalm: true) },
+    script: { trial, clients in
+      clients.habits = .init(transfers: 6, readings: 1, cents: 1...20, restMilliseconds: 0...200)
+      try clients.work(milliseconds: 3_000)
+      try clients.settle()
+      try trial.always { try clients.checker.requireTransfers() }
+    })
 
   private static let funds = Scenario(
     "4D.funds", "concurrent transfers compete for the same funds", points: 3, bound: answerBound,

@@ -21,18 +21,18 @@ extension Stage {
       \(HealingBounds.falseSuspicions) false suspicions per minute
       """,
     seeds: 20, program: "supervisor", clusterSizes: [1], isShrunk: false, recovers: false,
-    workload: { HealingClients($0) }
-  ) { trial, clients in
-    clients.testsFailover = false
-    try trial.always {
-      let watch = SilenceWatch(clients)
-      try watch.requireFewFalseSuspicions()
-      try clients.crash(
-        watch.quick[0], suspectedWithinMilliseconds: HealingBounds.detectionMilliseconds)
-      try clients.crash(
-        watch.slow[0], suspectedWithinMilliseconds: HealingBounds.slowDetectionSeconds * 1_000)
-    }
-  }
+    workload: { HealingClients($0) },
+    script: { trial, clients in
+      clients.testsFailover = false
+      try trial.always {
+        let watch = SilenceWatch(clients)
+        try watch.requireFewFalseSuspicions()
+        try clients.crash(
+          watch.quick[0], suspectedWithinMilliseconds: HealingBounds.detectionMilliseconds)
+        try clients.crash(
+          watch.slow[0], suspectedWithinMilliseconds: HealingBounds.slowDetectionSeconds * 1_000)
+      }
+    })
 
   private static let again = Scenario(
     "4F.again", "an instance crashes, restarts and crashes again", points: 1,

@@ -6,10 +6,8 @@ extension LogClients {
   /// Lets the clients work for a time or until a broker is down, and returns whether one is.
   func workUntilCrash(withinMilliseconds limit: Int) throws -> Bool {
     try trial.driveClients(
-      until: { trial.upNodes.count < trial.nodeCount }, withinMilliseconds: trial.waiting(limit)
-    ) {
-      try step(until: trial.nowMilliseconds + trial.moment(before: $0))
-    }
+      until: { trial.upNodes.count < trial.nodeCount }, withinMilliseconds: trial.waiting(limit),
+      step: { try step(until: trial.nowMilliseconds + trial.moment(before: $0)) })
   }
 
   /// Crashes a broker before a handler's last write. Then fetches a group's offsets, before another commit can replace a

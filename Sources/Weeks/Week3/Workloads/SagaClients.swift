@@ -49,10 +49,9 @@ final class SagaClients: ClientWorkload {
 
   /// Waits for replies, and starts no order.
   func wait(milliseconds: Int, untilCrashOf nodes: [Int] = []) throws {
-    try trial.driveClients(milliseconds: milliseconds, while: { nodes.allSatisfy { trial.isUp[$0] } }) {
-      end in
-      try pass(until: end, wake: end)
-    }
+    try trial.driveClients(
+      milliseconds: milliseconds, while: { nodes.allSatisfy { trial.isUp[$0] } },
+      step: { end in try pass(until: end, wake: end) })
   }
 
   private func startRandomOrder() {
