@@ -7,7 +7,7 @@ from typing import Any
 from labchecks import _arguments
 from labchecks._events import Received, Restart
 from labchecks._program import Program
-from labchecks._scenario import Check, Scenario
+from labchecks._scenario import Check, Declarations, Scenario
 from labkit.exercise._formats import tag_of
 from labkit.project._project import _listed
 
@@ -23,18 +23,12 @@ class Exercise:
     def __init__(
         self, title: str, *, library: str | Iterable[str] = (), outage_ms: int | None = None
     ) -> None:
-        self._outage_seconds = _arguments.outage(outage_ms)
+        self._declarations = Declarations(_arguments.outage(outage_ms))
         self._library = [
             _arguments.matching("a library's file", name, r"[\w+./-]+", "a file's name")
             for name in _listed(library)
         ]
         self._title = _arguments.title(title)
-        self._stages: dict[str, dict[str, Any]] = {}
-        self._programs: list[Program] = []
-        self._scenarios: dict[str, Scenario] = {}
-        self._checks: list[Check] = []
-        # Whether the declarations now come from `private_checks.py`.
-        self._is_private = False
 
     def stage(
         self,
@@ -49,11 +43,13 @@ class Exercise:
         _arguments.matching(
             "a stage's id", id, "(?=.*[A-Z])[A-Z0-9]{2,8}", "2 to 8 capitals or digits"
         )
-        if id in self._stages:
+        if id in self._declarations.stages:
             raise ValueError(f"there is already a stage {id}")
-        if not set(_listed(needs)) <= set(self._stages):
-            raise ValueError(f"{id} can need only earlier stages: {list(self._stages)}")
-        self._stages[id] = {
+        if not set(_listed(needs)) <= set(self._declarations.stages):
+            raise ValueError(
+                f"{id} can need only earlier stages: {list(self._declarations.stages)}"
+            )
+        self._declarations.stages[id] = {
             "id": id,
             "title": _arguments.title(title),
             "minutes": _arguments.whole("minutes", minutes, 1, 6000),
@@ -92,27 +88,26 @@ class Exercise:
     ) -> Program:
         caller = sys._getframe(2)
         location = f"{caller.f_code.co_filename}:{caller.f_lineno}"
-        self._programs.append(Program(self, roles, provided or {}, retries, location))
-        return self._programs[-1]
+        return Program(self._declarations, roles, provided or {}, retries, location)
 
     def _manifest(self) -> dict[str, Any]:
-        scenarios = self._scenarios.values()
+        scenarios = self._declarations.scenarios.values()
         if not 1 <= len(scenarios) <= 100:
             raise ValueError(f"an exercise needs 1 to 100 scenarios, not {len(scenarios)}")
-        for stage in self._stages:
+        for stage in self._declarations.stages:
             if not any(each.stage == stage and not each.is_private for each in scenarios):
                 raise ValueError(f"the stage {stage} needs a public scenario")
         return {
             "title": self._title,
             "library": self._library or None,
-            "stages": list(self._stages.values()),
-            "checks": [self._listed_check(check) for check in self._checks],
+            "stages": list(self._declarations.stages.values()),
+            "checks": [self._listed_check(check) for check in self._declarations.checks],
             "scenarios": [self._listed_scenario(scenario) for scenario in scenarios],
         }
 
     def _listed_check(self, check: Check) -> dict[str, Any]:
         name = check.holds.__name__
-        applied = [each for each in self._scenarios.values() if check.applies_to(each)]
+        applied = [each for each in self._declarations.scenarios.values() if check.applies_to(each)]
         unknown = set(check.only) - {word for each in applied for word in (each.id, each.stage)}
         if unknown or not applied:
             kind = "private scenario" if check.is_private else "scenario"
@@ -126,15 +121,20 @@ class Exercise:
 
     def _listed_scenario(self, scenario: Scenario) -> dict[str, Any]:
         program = scenario.program
-        checks = [index for index, check in enumerate(self._checks) if check.applies_to(scenario)]
-        if not any(self._checks[index].kind != "invariant" for index in checks):
+        checks = [
+            index
+            for index, check in enumerate(self._declarations.checks)
+            if check.applies_to(scenario)
+        ]
+        if not any(self._declarations.checks[index].kind != "invariant" for index in checks):
             raise ValueError(f"{scenario.id} needs a goal or a script, or idle nodes would pass")
-        if scenario.plan["clients"] and not (scenario.workload or program._workload):
+        if scenario.plan["clients"] and not (scenario.workload or program.workload):
             raise ValueError(f"{scenario.id} needs a workload, or clients=0")
+        scenario.check_parameters()
         *fixed, last = scenario.counts
         roles = [{"name": role, "count": scenario.counts[role]} for role in fixed]
-        has_roles = len(program._roles) > 1
-        takes_requests = any(program._roles[role].declared.replies for role in scenario.counts)
+        has_roles = len(program.roles) > 1
+        takes_requests = any(program.roles[role].declared.replies for role in scenario.counts)
         if has_roles and scenario.plan["clients"] and not takes_requests:
             raise ValueError(f"{scenario.id} needs a role that takes requests, or clients=0")
         return {
@@ -144,11 +144,11 @@ class Exercise:
             "isPrivate": scenario.is_private,
             "program": next(iter(scenario.counts)),
             "roles": [*roles, {"name": last}] if has_roles else None,
-            "provided": list(program._provided),
+            "provided": list(program.provided),
             "plan": scenario.plan,
             "checks": checks,
-            "historyModel": program._history_model,
-            "mergesRetries": program._merges_retries,
+            "historyModel": program.history_model,
+            "mergesRetries": program.merges_retries,
             "outageSeconds": scenario.outage_seconds,
             "skipsRounds": scenario.skips_rounds or None,
             "network": scenario.network,
@@ -162,7 +162,7 @@ def _observed(scenario: Scenario) -> dict[str, Any] | None:
     sees_messages = any(check.sees_messages for check in scenario.checks)
     if not sees_messages and Restart not in events:
         return None
-    tags = {tag_of(kind) for each in scenario.program._codecs for kind in each.declared.messages}
+    tags = {tag_of(kind) for each in scenario.program.codecs for kind in each.declared.messages}
     return {
         "messageTags": sorted(tags) if sees_messages else None,
         "seesReceipts": Received in events,

@@ -66,7 +66,7 @@ def load(name: str, sources: dict[str, str], access: FileAccess) -> Exercise:
         raise ValueError('it needs a line such as: exercise = Exercise("Title")')
     # Students have only this part, so it must be valid by itself.
     exercise._manifest()
-    exercise._is_private = True
+    exercise._declarations.is_private = True
     access.enter(is_private=True)
     run("private_checks", "private_checks.py")
     return exercise

@@ -1,11 +1,11 @@
 """The nodes that run together, with their workload, checks and scenarios."""
 
 from collections.abc import Callable, Iterable, Mapping
-from typing import TYPE_CHECKING, Any, TypeVar, get_args
+from typing import Any, TypeVar, get_args
 
 from labchecks import _arguments
 from labchecks._events import AnyEvent, Operation, Output, Received, Sent
-from labchecks._scenario import Check, Scenario, Workload
+from labchecks._scenario import Check, Declarations, DeclaredProgram, Scenario, Workload
 from labkit._schema import formats
 from labkit._values import MAX_NODES, NODE_NAMES
 from labkit.exercise import ExerciseNode
@@ -14,9 +14,6 @@ from labkit.project import Fault, Isolation
 from labkit.project._project import _choice, _listed
 from labkit.project._views import node_number
 from labkit.project.history import Entry
-
-if TYPE_CHECKING:
-    from labchecks._exercise import Exercise
 
 _Workload = TypeVar("_Workload", bound=Workload)
 _Check = TypeVar("_Check", bound=Callable[..., bool])
@@ -38,31 +35,31 @@ class Program:
 
     def __init__(
         self,
-        exercise: "Exercise",
+        declarations: Declarations,
         roles: Mapping[str, Any],
         provided: Mapping[str, Any],
         retries: bool,
         location: str,
     ) -> None:
-        self._exercise = exercise
-        self._location = location
-        self._roles = {_arguments.name(name): _codecs(kind) for name, kind in roles.items()}
-        self._provided = {_arguments.name(label): kind for label, kind in provided.items()}
-        # The provided nodes', and then the student's.
-        self._codecs = [*map(_codecs, provided.values()), *self._roles.values()]
+        codecs = {_arguments.name(name): _codecs(kind) for name, kind in roles.items()}
+        self._declarations = declarations
+        self._declared = DeclaredProgram(
+            location,
+            roles=codecs,
+            provided={_arguments.name(label): kind for label, kind in provided.items()},
+            codecs=[*map(_codecs, provided.values()), *codecs.values()],
+            merges_retries=bool(retries),
+            is_private=declarations.is_private,
+        )
         for kind in provided.values():
             if missing := sorted(kind.__abstractmethods__):
                 raise TypeError(f"the provided node {kind.__name__} needs the handlers {missing}")
-        self._merges_retries = bool(retries)
-        self._is_private = exercise._is_private
-        self._workload: Workload | None = None
-        self._history_model: str | None = None
-        self._make_entry: Callable[[Any, Any], Entry | None] = lambda *_: None
+        declarations.programs.append(self._declared)
 
     def workload(self, function: _Workload) -> _Workload:
         """Decorates the function that chooses a client's next request, or None to send none."""
-        self._require_unset("workload", self._workload)
-        self._workload = function
+        self._require_unset("workload", self._declared.workload)
+        self._declared.workload = function
         return function
 
     def script(
@@ -128,18 +125,20 @@ class Program:
         fifo: bool = False,
         loss_percent: int = 0,
         latency_ms: tuple[int, int] = _arguments.ORDINARY_LATENCY_MS,
+        parameters: Mapping[str, object] | None = None,
     ) -> None:
         """Adds a scenario to the stage that its id begins with.
 
         With `rounds=0`, it has rounds only after a script has handed over. With `outage_ms`, it
         has additional seeds, in which one crash or partition and each `wait_varied()` last so long.
         `fifo`, `loss_percent` and `latency_ms` describe every link for the whole run.
+        Each of its checks, and its workload, gets the `parameters` that it declares after `*`.
         """
-        exercise, provided = self._exercise, len(self._provided)
+        declarations, provided = self._declarations, len(self._declared.provided)
         stage, _, name = str(id).partition(".")
-        if stage not in exercise._stages or not name:
-            raise ValueError(f"{id!r} must be STAGE.NAME, with one of {list(exercise._stages)}")
-        if id.lower() in map(str.lower, exercise._scenarios):
+        if stage not in declarations.stages or not name:
+            raise ValueError(f"{id!r} must be STAGE.NAME, with one of {list(declarations.stages)}")
+        if id.lower() in map(str.lower, declarations.scenarios):
             raise ValueError(f"there is already a scenario {id}")
         counts, sizes = self._counts(nodes)
         plan: dict[str, Any] = {
@@ -157,10 +156,11 @@ class Program:
         points = _arguments.whole("points", points, 1, 1000)
         outage = _arguments.outage(outage_ms)
         if outage is None and rounds and {"crash", "partition"} & set(plan["faults"]):
-            outage = exercise._outage_seconds
-        title, is_private = _arguments.title(title), exercise._is_private
-        exercise._scenarios[id] = Scenario(
-            self,
+            outage = declarations.outage_seconds
+        title, is_private = _arguments.title(title), declarations.is_private
+        declarations.scenarios[id] = Scenario(
+            declarations,
+            self._declared,
             id,
             title,
             points,
@@ -171,11 +171,12 @@ class Program:
             skips_rounds=not rounds,
             counts=counts,
             network=_arguments.network(fifo, loss_percent, latency_ms),
+            parameters=dict(parameters or {}),
         )
 
     def _counts(self, nodes: Any) -> tuple[dict[str, int], list[int]]:
         """The largest count of each role that runs, and the possible numbers of all their nodes."""
-        roles = list(self._roles)
+        roles = list(self._declared.roles)
         if len(roles) == 1 and not isinstance(nodes, Mapping):
             nodes = {roles[0]: nodes}
         if not isinstance(nodes, Mapping) or not nodes or not set(nodes) <= set(roles):
@@ -184,26 +185,26 @@ class Program:
         *fixed, last = (role for role in roles if role in nodes)
         if any(isinstance(nodes[role], Iterable) for role in fixed):
             raise ValueError(f"only the last role, {last}, can have several counts")
-        room = MAX_NODES - len(self._provided)
+        room = MAX_NODES - len(self._declared.provided)
         counts = {role: _arguments.whole("nodes", nodes[role], 1, room) for role in fixed}
         taken = sum(counts.values())
         choices = [_arguments.whole("nodes", n, 1, room - taken) for n in _listed(nodes[last])]
         return {**counts, last: max(choices, default=1)}, [taken + count for count in choices]
 
     def _victims(self, name: str, counts: dict[str, int]) -> Iterable[int]:
-        first = len(self._provided) + 1
+        first = len(self._declared.provided) + 1
         for role, count in counts.items():
             if role == name:
                 return range(first, first + count)
             first += count
-        if len(self._roles) > 1 and name not in NODE_NAMES:
+        if len(self._declared.roles) > 1 and name not in NODE_NAMES:
             raise ValueError(f"a victim must be a node or one of {list(counts)}, not {name!r}")
         return [node_number("scenario(victims=)", name)]
 
     def _require_unset(self, name: str, value: object) -> None:
         if value is not None:
             raise ValueError(f"a program can have only one {name}")
-        if self._exercise._is_private and not self._is_private:
+        if self._declarations.is_private and not self._declared.is_private:
             raise ValueError(f"this {name} would change public scenarios, so it must be public")
 
     def _declare(
@@ -214,20 +215,29 @@ class Program:
         def decorate(function: _Check) -> _Check:
             if not (function.__doc__ or "").strip():
                 raise ValueError(f"{function.__name__} needs a docstring that states the rule")
-            exercise = self._exercise
-            others = [check.holds for check in exercise._checks if check.holds is not function]
+            declarations = self._declarations
+            others = [check.holds for check in declarations.checks if check.holds is not function]
             if function.__name__ in [other.__name__ for other in others]:
                 raise ValueError(f"there is already a check {function.__name__}")
-            is_private = exercise._is_private
-            exercise._checks.append(
-                Check(self, kind, title, function, _listed(only), is_private, events, sees_messages)
+            is_private = declarations.is_private
+            declarations.checks.append(
+                Check(
+                    self._declared,
+                    kind,
+                    title,
+                    function,
+                    _listed(only),
+                    is_private,
+                    events,
+                    sees_messages,
+                )
             )
             return function
 
         return decorate
 
     def _check_history(self, model: str, function: _Translation) -> _Translation:
-        self._require_unset("check of the history", self._history_model)
-        self._history_model = model
-        self._make_entry = function
+        self._require_unset("check of the history", self._declared.history_model)
+        self._declared.history_model = model
+        self._declared.make_entry = function
         return function

@@ -12,9 +12,9 @@ from labchecks import _globals, _link, _loading
 from labchecks._events import AnyEvent, Client, Event, Output, Received, Restart, Sent
 from labchecks._files import FileAccess
 from labchecks._notation import Notation
-from labchecks._program import Program
 from labchecks._provided import MALFORMED, ProvidedNode
 from labchecks._run import Finding, HandOver, Run
+from labchecks._scenario import DeclaredProgram
 from labkit._values import NODE_NAMES
 from labkit._wire import Maybe, Reader
 from labkit.exercise._formats import tag_of
@@ -55,9 +55,9 @@ def _decoded(read: Callable[[bytes], Any], body: bytes) -> Any:
 
 
 @cache
-def _notation_of(program: Program, language: str) -> Notation:
+def _notation_of(program: DeclaredProgram, language: str) -> Notation:
     cases: list[type] = []
-    for declared in (codecs.declared for codecs in program._codecs):
+    for declared in (codecs.declared for codecs in program.codecs):
         cases += [*declared.replies, *declared.outputs, *declared.messages]
         cases += [reply for replies in declared.replies.values() for reply in replies]
     return Notation(language, cases)
@@ -135,7 +135,7 @@ class Server:
 
     def _call(self, function: Any, *arguments: object) -> Any:
         self._function = function
-        return function(*arguments)
+        return function(*arguments, **self._run._scenario.arguments_of(function))
 
     def _malformed(self, node: int, value: object, allowed: Iterable[type]) -> _Answer:
         notation = self._run._notation
@@ -143,7 +143,7 @@ class Server:
         return "malformed", node, found, " | ".join(map(notation.name, allowed)) or "-"
 
     def _run_check(self, index: int, *events: AnyEvent) -> _Answer:
-        check, run = self._exercise._checks[index], self._run
+        check, run = self._exercise._declarations.checks[index], self._run
         # An invariant also runs while a script waits.
         was_in_script, run._is_in_script = run._is_in_script, check.kind == "script"
         try:
@@ -171,7 +171,7 @@ class Server:
         return "manifest", json.dumps(self._exercise._manifest()).encode()
 
     def begin(self, reader: Reader) -> _Answer:
-        scenario = self._exercise._scenarios[reader.text()]
+        scenario = self._exercise._declarations.scenarios[reader.text()]
         self._access.enter(is_private=scenario.is_private)
         program = self._program = scenario.program
         count, seed, has_outage = reader.integer(), reader.integer(), bool(reader.byte())
@@ -179,12 +179,12 @@ class Server:
         run = self._run = Run(scenario, count, seed, has_outage, notation, self._act)
         self._actions = self._event_count = self._listed_count = 0
         self._invariants: dict[type, list[int]] = {}
-        for index, check in enumerate(self._exercise._checks):
+        for index, check in enumerate(self._exercise._declarations.checks):
             for kind in check.events if check.applies_to(scenario) else ():
                 self._invariants.setdefault(kind, []).append(index)
         self._provided = {
             number: ProvidedNode(kind, NODE_NAMES[number], run.members, scenario.codecs_of(number))
-            for number, kind in enumerate(program._provided.values(), 1)
+            for number, kind in enumerate(program.provided.values(), 1)
         }
         return _DONE
 
@@ -194,9 +194,9 @@ class Server:
         sender, unique, node, seed = (reader.integer() for _ in range(4))
         previous = next((each for each in reversed(run.operations) if each.client == sender), None)
         client = Client(sender, unique, NODE_NAMES[node], seed, previous, run._run_seed)
-        if len(self._program._roles) > 1 and not self._takes_requests(client.node):
+        if len(self._program.roles) > 1 and not self._takes_requests(client.node):
             client.node = client.choice(list(filter(self._takes_requests, run.members)))
-        request = self._call(run._scenario.workload or self._program._workload, run, client)
+        request = self._call(run._scenario.workload or self._program.workload, run, client)
         return _DONE if request is None else ("action", *run._record(sender, client.node, request))
 
     def _takes_requests(self, node: str) -> bool:
@@ -264,15 +264,19 @@ class Server:
         return self._run_check(reader.integer())
 
     def locations(self, _: Reader) -> _Answer:
-        checks = [_loading.location(check.holds) for check in self._exercise._checks]
+        checks = [_loading.location(check.holds) for check in self._exercise._declarations.checks]
         programs = [
             (
-                list(each._roles),
-                [id for id, used in self._exercise._scenarios.items() if used.program is each],
-                each._location,
-                Maybe(_loading.location(each._make_entry) if each._history_model else None),
+                list(each.roles),
+                [
+                    id
+                    for id, used in self._exercise._declarations.scenarios.items()
+                    if used.program is each
+                ],
+                each.location,
+                Maybe(_loading.location(each.make_entry) if each.history_model else None),
             )
-            for each in self._exercise._programs
+            for each in self._exercise._declarations.programs
         ]
         return "locations", checks, programs
 
@@ -284,7 +288,7 @@ class Server:
         return "files", sorted(self._access.used_publicly), sorted(self._access.used_privately)
 
     def history(self, _: Reader) -> _Answer:
-        translate = self._program._make_entry
+        translate = self._program.make_entry
         entries = [self._call(translate, each.request, each.reply) for each in self._run.operations]
         if not all(entry is None or isinstance(entry, Entry) for entry in entries):
             raise TypeError("it must return an entry such as history.ok([...]), or None")
@@ -298,11 +302,11 @@ class Server:
 
     def describe(self, reader: Reader) -> _Answer:
         name, body, language = reader.text(), reader.raw(), reader.text()
-        for program in self._exercise._programs:
-            for codecs in program._codecs if name in ("", *program._roles) else ():
+        for program in self._exercise._declarations.programs:
+            for codecs in program.codecs if name in ("", *program.roles) else ():
                 for codec in (codecs.request, codecs.reply) if name else (codecs.output,):
                     if (value := _decoded(codec.read, body)) is not None:
                         key = Maybe(str(value.key) if hasattr(value, "key") else None)
                         text = _notation_of(program, language).text(value)
-                        return "description", text, key, program._merges_retries
+                        return "description", text, key, program.merges_retries
         return _DONE

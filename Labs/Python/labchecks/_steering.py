@@ -28,7 +28,7 @@ class Steering:
 
     def __init__(self, scenario: Scenario, count: int, act: Callable[..., list[int]]) -> None:
         self._nodes = list(NODE_NAMES[1 : count + 1])
-        self.members = self._nodes[len(scenario.program._provided) :]
+        self.members = self._nodes[len(scenario.program.provided) :]
         self.now_ms = 0.0
         self._messages: list[Sent] = []
         self._scenario = scenario
@@ -43,8 +43,8 @@ class Steering:
 
     def nodes(self, role: str) -> list[NodeId]:
         """The nodes that run one of the student's programs."""
-        if role not in self._scenario.program._roles:
-            raise ValueError(f"the roles are {list(self._scenario.program._roles)}, not {role!r}")
+        if role not in self._scenario.program.roles:
+            raise ValueError(f"the roles are {list(self._scenario.program.roles)}, not {role!r}")
         return [node for node in self.members if self.role(node) == role]
 
     def role(self, node: NodeId) -> str:
@@ -180,7 +180,7 @@ class Steering:
 
     def _numbers(self, nodes: Nodes | None) -> list[int]:
         """None stands for all nodes."""
-        roles = self._scenario.program._roles
+        roles = self._scenario.program.roles
         names = self._nodes if nodes is None else _listed(nodes)
         groups = [self.nodes(name) if name in roles else [name] for name in names]
         return [self._number(node) for group in groups for node in group]
