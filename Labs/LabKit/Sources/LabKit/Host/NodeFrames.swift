@@ -7,7 +7,9 @@
   case request(Token, body: [UInt8])
 
   /// Appends the event's frame.
-  public func write(uptimeMicroseconds: Int, wallMicroseconds: Int, randomSeed: UInt64, to writer: inout WireWriter) {
+  public func write(
+    uptimeMicroseconds: Int, wallMicroseconds: Int, randomSeed: UInt64, to writer: inout WireWriter
+  ) {
     writer.byte(HostRequest.event.rawValue)
     writer.word(UInt64(bitPattern: Int64(uptimeMicroseconds)))
     writer.word(UInt64(bitPattern: Int64(wallMicroseconds)))
