@@ -37,7 +37,7 @@ extension ClockChecker {
         .boundedDrift,
         """
         \(name(event)) has timestamp \(shown(event)) while its wall clock reads \(stamped.wall). The \
-        physical part may be at maxAhead \(maxAhead) ms ahead, because no two wall clocks differ by more.
+        physical part may be at most \(maxAhead) ms ahead, because no two wall clocks differ by more.
         """, events: [event])
     }
     let sharing = (0..<event).count {
