@@ -23,6 +23,12 @@ let uncheckedExclusivity: [SwiftSetting] = [
   .unsafeFlags(["-enforce-exclusivity=unchecked"], .when(configuration: .release))
 ]
 
+// Lets the weeks specialise the generic client pool, which otherwise looks up type metadata in every step. `@inlinable` would
+// need `@usableFromInline` on every `package` declaration that the pool uses.
+let specialisedByImporters: [SwiftSetting] = [
+  .unsafeFlags(["-enable-cmo-everything"], .when(configuration: .release))
+]
+
 // The package of each outside module.
 let packages: [String: String] = [
   "ArgumentParser": "swift-argument-parser", "GRDB": "GRDB.swift", "HeapModule": "swift-collections",
@@ -68,7 +74,9 @@ let simulation: [Target] = [
   module(
     "Simulation/Runner", ["Checkers", "LabKit", "Localization", "Platform"], settings: uncheckedExclusivity),
   module("Simulation/Shrinking", ["LabKit", "Localization", "Platform", "Runner"]),
-  module("Simulation/Workloads", ["Checkers", "LabKit", "Platform", "Runner"]),
+  module(
+    "Simulation/Workloads", ["Checkers", "LabKit", "Platform", "Runner"],
+    settings: specialisedByImporters + uncheckedExclusivity),
   module("Simulation/Checkers", ["LabKit", "Localization"], settings: optimisedInDebug),
   module("Simulation/Histories", ["Checkers", "Localization"]),
   module(

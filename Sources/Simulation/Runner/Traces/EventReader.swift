@@ -36,7 +36,7 @@ public struct EventReader {
   }
 
   /// The event for the next record.
-  public mutating func event(for record: TraceRecord, at microseconds: Int) -> TraceEvent {
+  @inline(__always) public mutating func event(for record: TraceRecord, at microseconds: Int) -> TraceEvent {
     var node = currentNode
     var message: TraceMessage?
     switch record {

@@ -71,8 +71,8 @@ public struct TraceEvent: Sendable {
     return try? WorldCommand(wireBytes: bytes)
   }
 
-  /// What happened.
-  public var kind: Kind {
+  /// What happened. It is inlined, so that a test for one kind builds no other.
+  @inlinable @inline(__always) public var kind: Kind {
     switch record {
     case .started(_, let boot): .started(boot: boot)
     case .delivered: message.map(Kind.received) ?? .other
