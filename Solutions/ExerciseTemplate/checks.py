@@ -4,7 +4,7 @@ from labchecks import Client, Event, Exercise, Operation, Run
 
 from newexercise.contract import NextId, ServerNode
 
-# In a few more seeds of each scenario, a crash or a partition lasts for two minutes.
+# In one seed of 16, a crash or a partition lasts for two minutes.
 exercise = Exercise("Unique ids", outage_ms=120_000)
 exercise.stage("XA", "Ids without coordination", minutes=20)
 # The name is the key in the starter's programs.py.
@@ -39,6 +39,9 @@ def ids_survive_a_crash(run: Run) -> bool:
     """Ids stay unique if a node crashes while it issues one, however long it is then down."""
     # With fixed roles, code that works only at some nodes would pass.
     node, other, *_ = run.shuffled(run.members)
+    # Name a range instead of a constant, because bugs hide behind caps. Some seeds use its ends.
+    for _ in range(run.quantity("earlier ids", usual=0, low=0, high=300)):
+        run.try_call(node, NextId(), within_ms=50)
     run.crash_in_writes(node)
     run.try_call(node, NextId(), within_ms=50)
     run.crash(node)

@@ -20,6 +20,10 @@ struct WeekStructureTests {
     #expect(paths(files, containing: shortcuts) == [])
   }
 
+  @Test func `A week draws from a swarm, and does not ask for its kind of seed`() {
+    #expect(paths(files, containing: ["trial.fullSeed", "isScripted(seed"]) == [])
+  }
+
   @Test func `Only checkers make violations`() {
     let others = files.filter { !$0.path.contains("/Checkers/") }
     #expect(paths(others, containing: [" Violation(", "(Violation(", " violation(", "try require("]) == [])

@@ -129,8 +129,8 @@ class Program:
     ) -> None:
         """Adds a scenario to the stage that its id begins with.
 
-        With `rounds=0`, it has rounds only after a script has handed over. With `outage_ms`, it
-        has additional seeds, in which one crash or partition and each `wait_varied()` last so long.
+        With `rounds=0`, it has rounds only after a script has handed over. With `outage_ms`, one
+        crash or partition and each `wait_varied()` last so long in one seed of 16.
         `fifo`, `loss_percent` and `latency_ms` describe every link for the whole run.
         Each of its checks, and its workload, gets the `parameters` that it declares after `*`.
         """

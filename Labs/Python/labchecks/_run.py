@@ -5,7 +5,7 @@ import math
 from collections.abc import Callable, Iterable
 from typing import Any, Literal
 
-from labchecks import _arguments
+from labchecks import _arguments, _link
 from labchecks._choices import Choices
 from labchecks._events import AnyEvent, Operation, Output, Received, Sent
 from labchecks._notation import Notation
@@ -18,6 +18,7 @@ from labkit.project._project import _listed
 # A reply with such a text still fits the contract's 64 KiB.
 _MAX_TEXT_BYTES = 45_000
 _MAX_VARIED_WAIT_MS = 10_000
+_MAX_QUANTITY = 10**12
 
 
 class Finding(BaseException):
@@ -53,12 +54,28 @@ class Run(Steering, Choices):
         self._has_outage = has_outage
         self._notation = notation
         self._is_in_script = False
+        self._quantities: dict[tuple[str, int, int, int], int] = {}
         # What a violation is about, unless it says otherwise.
         self._latest: AnyEvent | None = None
 
     def name_of(self, value: object) -> str:
         """What the student's language calls a request, reply, output or message of this kind."""
         return self._notation.name(type(value))
+
+    def quantity(self, name: str, usual: int, low: int, high: int) -> int:
+        """A count, size or duration from a range. It is the same throughout a run.
+
+        Of every 16 seeds, one gets `low`, one `high`, three any value between, and the rest
+        `usual`. Quantities with different names are drawn independently.
+        """
+        _arguments.whole("low", low, -_MAX_QUANTITY, _MAX_QUANTITY)
+        _arguments.whole("high", high, low, _MAX_QUANTITY)
+        key = (str(name), _arguments.whole("usual", usual, low, high), low, high)
+        if key not in self._quantities:
+            _link.send(("quantity", *key))
+            _, reader = _link.receive()
+            self._quantities[key] = reader.integer()
+        return self._quantities[key]
 
     def violation(
         self,

@@ -16,6 +16,8 @@ Nodes: TypeAlias = str | Iterable[str]
 Selection: TypeAlias = type | tuple[type, ...] | Callable[[Sent], object] | None
 """Messages by their class, or by a function. None stands for all."""
 
+_DAY_MS = 86_400_000
+
 
 def _is_selected(message: Sent, selection: Selection) -> bool:
     if isinstance(selection, type | tuple):
@@ -83,6 +85,15 @@ class Steering:
         """Ends a pause."""
         for number in self._numbers(node):
             self._act("resume", number)
+
+    def set_clock(self, node: Nodes, offset_ms: int) -> None:
+        """Makes a wall clock jump to the true time plus an offset of up to a day either way.
+
+        Timers and uptime are not affected. The clock jumps back when the check ends.
+        """
+        offset = _arguments.whole("offset_ms", offset_ms, -_DAY_MS, _DAY_MS)
+        for number in self._numbers(node):
+            self._act("setClock", number, offset)
 
     def cut(self, senders: Nodes, receivers: Nodes, *, one_way: bool = False) -> None:
         """Loses all messages between two groups of nodes, until `heal`."""

@@ -16,7 +16,7 @@ extension SuiteSession {
   func checked(_ scenarios: [Scenario]) -> Set<String> {
     guard checksIsolation, !isQuick else { return [] }
     var stream = RandomStream(seed: Mixing.combine(runner.baseSeed, stableHash(scenarios.first?.id ?? "")))
-    let eligible = scenarios.filter { hasSeedsForCheck && $0.ordinarySeeds >= Self.fewestSeedsForCheck }
+    let eligible = scenarios.filter { hasSeedsForCheck && $0.seeds >= Self.fewestSeedsForCheck }
     return Set(stream.shuffled(eligible).prefix(checkedScenariosPerStage).map(\.id))
   }
 

@@ -5,12 +5,12 @@ extension SuiteSession {
   /// A scenario with at most so many seeds has long runs, and waits for its turn.
   static let maxSeedsOfSlowScenario: Int = 10
 
-  /// The first three seeds are an ordinary, an extended and a composed one, where a scenario has those kinds.
+  /// Two scripted seeds and a full one, which has lasting faults if the scenario has any.
   static let fewSeeds: Int = 3
 
   /// Runs a scenario's first seeds, and postpones the rest unless one of those fails.
   func sample(_ scenario: Scenario, _ runs: ScenarioRuns) -> ScenarioResult {
-    let isSlow = scenario.ordinarySeeds <= Self.maxSeedsOfSlowScenario
+    let isSlow = scenario.seeds <= Self.maxSeedsOfSlowScenario
     let result = runs.run(scenario, seeds: nil, below: isSlow ? 0 : Self.fewSeeds)
     guard result.failingSeed == nil else { return result }
     var postponed = ScenarioResult(scenario: scenario, outcome: .skipped)
@@ -29,7 +29,7 @@ extension SuiteSession {
           continue
         }
         for scenario in selected.scenarios where !unwritten.contains(stage.id) {
-          let isSlow = scenario.ordinarySeeds <= Self.maxSeedsOfSlowScenario
+          let isSlow = scenario.seeds <= Self.maxSeedsOfSlowScenario
           guard limit == 0 ? earlierFailures[scenario.id] != nil : !isSlow else { continue }
           try tell(.previewing(scenario))
           let result = runs.run(scenario, seeds: seeds(of: scenario, in: selected), below: limit)

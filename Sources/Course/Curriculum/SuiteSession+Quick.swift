@@ -3,7 +3,7 @@ import Runner
 /// A provisional result from a few seeds per scenario.
 extension SuiteSession {
   static func quickSeeds(of scenario: Scenario) -> Int {
-    scenario.ordinarySeeds <= maxSeedsOfSlowScenario ? 1 : fewSeeds
+    scenario.seeds <= maxSeedsOfSlowScenario ? 1 : fewSeeds
   }
 
   static func provisional(_ result: ScenarioResult) -> ScenarioResult {

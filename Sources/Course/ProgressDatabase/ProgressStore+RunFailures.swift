@@ -29,6 +29,12 @@ extension ProgressStore {
     return try read { try String.fetchOne($0, sql: sql, arguments: [failure]) } == "apart"
   }
 
+  /// The digest of the checks that found a failure; nil if an earlier release recorded it.
+  public func checksDigest(ofFailure failure: Int64) throws -> String? {
+    let sql = "SELECT run.checksDigest FROM failure JOIN run ON run.id = failure.run WHERE failure.id = ?"
+    return try read { try Optional<String>.fetchOne($0, sql: sql, arguments: [failure]) } ?? nil
+  }
+
   /// The latest runs of some weeks that have any result, the newest first.
   public func runFailures(in weeks: [String], limit: Int) throws -> [RunFailure] {
     try read { database in

@@ -34,7 +34,7 @@ extension Stage {
 
   /// The scenarios whose runs are short; the first one if there are none.
   var fastScenarios: [Scenario] {
-    let fast = scenarios.filter { $0.ordinarySeeds > Self.maxSeedsOfSlowScenario }
+    let fast = scenarios.filter { $0.seeds > Self.maxSeedsOfSlowScenario }
     return fast.isEmpty ? Array(scenarios.prefix(1)) : fast
   }
 }

@@ -20,7 +20,7 @@ package struct ScenarioStatus {
     key = history.key
     failingSeed = history.failingSeed
     seedsPassed = history.seedsPassed
-    if history.seedsPassed >= scenario.ordinarySeeds, history.failingSeed == nil {
+    if history.seedsPassed >= scenario.seeds, history.failingSeed == nil {
       outcome = .passed
       points = scenario.points
       return
@@ -28,7 +28,7 @@ package struct ScenarioStatus {
     guard let stored = history.outcome else { return nil }
     outcome = Outcome(rawValue: stored) ?? .failed
     points = min(history.points, scenario.points)
-    if outcome == .notExercised, history.seedsRun < scenario.ordinarySeeds { return nil }
+    if outcome == .notExercised, history.seedsRun < scenario.seeds { return nil }
   }
 
   /// All verdicts on a scenario, the latest first.

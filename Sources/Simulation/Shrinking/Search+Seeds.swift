@@ -53,7 +53,7 @@ extension Search {
   private func reducedSwarm(_ number: Int) -> Alterations {
     let (scenario, known) = (tries.shrinker.scenario, best.alterations)
     var swarm = Alterations()
-    // An ordinary seed has the shortest script and the fewest kinds of fault.
+    // A scripted seed has the shortest script and the fewest kinds of fault.
     let seed =
       number % 3 == 2
       ? SuiteRunner.seed(number, base: tries.shrinker.seed)

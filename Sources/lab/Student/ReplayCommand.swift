@@ -77,8 +77,15 @@ struct ReplayCommand: ParsableCommand {
     course.warnIfInCopy(of: suite, from: Lab.currentFolder)
     let failure = try RecordedFailure(record, in: suite, isWhole: whole)
     let result = try Replay(view, events: events).run(failure, in: course)
+    let code =
+      try result.map { $0.outcome == .passed ? .success : ExitCode(1) } ?? search(failure, in: course)
     if Interrupt.isDeferred { throw ExitCodes.interrupted }
-    if result.outcome != .passed { throw ExitCode(1) }
+    if code != .success { throw code }
+  }
+
+  private func search(_ failure: RecordedFailure, in course: Course) throws -> ExitCode {
+    let run = try TestRun(of: failure.suite, in: course, following: Lab.agenda(of: course))
+    return ExitCodes.code(for: try OutdatedFailure(failure).search(with: run))
   }
 
   private var view: Replay.View {

@@ -32,16 +32,16 @@ struct ScenarioPhasesTests {
     } epilogue: { _, phases in
       phases.calls.append("epilogue")
     }
-    try scenario.composed().run(trial)
+    try scenario.run(trial)
     return phases
   }
 
-  @Test func `An ordinary seed has every phase once`() throws {
+  @Test func `A scripted seed has every phase once`() throws {
     #expect(try run(seed: 7).calls == ["script", "2 rounds", "end of faults", "goals", "epilogue", "audit"])
   }
 
   @Test func `After a hand-over come random faults, the goals and the audit, but no epilogue`() throws {
-    let phases = try run(seed: 0xcccc_cc00_0000_0000) { try $0.handOverIfPlanned() }
+    let phases = try run(seed: 0xffff_ff00_0000_0000) { try $0.handOverIfPlanned() }
     #expect(phases.calls == ["script", "6 rounds", "end of faults", "goals", "audit"])
   }
 

@@ -12,6 +12,7 @@ struct CheckActions {
   private var watches: [Int: Int] = [:]
   private var heldLinks: Set<Link> = []
   private var pausedNodes: Set<Int> = []
+  private var nodesWithSetClock: Set<Int> = []
   /// The check's latest deadline.
   private var expectedWait: (start: Int, length: Int)?
 
@@ -46,6 +47,9 @@ struct CheckActions {
     case .pause(let node):
       if trial.isUp[node], pausedNodes.insert(node).inserted { trial.command(.pause(node: node)) }
     case .resume(let node): resume(node)
+    case .setClock(let node, let offset):
+      nodesWithSetClock.insert(node)
+      setClock(of: node, offsetMilliseconds: offset)
     case .hold(let senders, let receivers, let isHeld):
       for link in zip(senders, receivers).map(Link.init) { set(link, isHeld: isHeld) }
     case .awaitHeld(let milliseconds): return try awaitHeld(withinMilliseconds: milliseconds)
@@ -69,12 +73,17 @@ struct CheckActions {
     return []
   }
 
-  /// Ends what lasts only as long as the check: its deadline, crashes in writes, holds and pauses.
+  /// Ends what lasts only as long as the check: its deadline, crashes in writes, holds, pauses and wrong clocks.
   mutating func end() {
     endExpectedWait()
     for watch in watches.values.sorted() { trial.unwatch(watch) }
     for link in heldLinks.sorted() { set(link, isHeld: false) }
     for node in pausedNodes.sorted() { resume(node) }
+    for node in nodesWithSetClock.sorted() { setClock(of: node, offsetMilliseconds: 0) }
+  }
+
+  private func setClock(of node: Int, offsetMilliseconds offset: Int) {
+    trial.command(.setClock(node: node, driftPartsPerMillion: 0, wallOffsetMicroseconds: offset * 1_000))
   }
 
   private mutating func endExpectedWait() {

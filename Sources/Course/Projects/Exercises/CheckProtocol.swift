@@ -22,6 +22,8 @@ enum CheckQuestion: Encodable {
   case check(RunState, index: Int)
   /// The action has been carried out. `numbers` are its result: the sizes of disks or messages, or the held messages.
   case resume(RunState, numbers: [Int])
+  /// The value of the `quantity` that was asked for. It is answered in place of the question that was interrupted.
+  case drawn(Int)
   /// Answered with `history`.
   case history
   /// A provided node's event, as the node protocol frames it. Answered with `result`.
@@ -51,6 +53,8 @@ enum CheckAnswer: Decodable {
   /// The author's mistake, with its file and line.
   case error(String)
   case manifest(json: [UInt8])
+  /// The author's function needs this seed's value of a quantity before it can go on.
+  case quantity(name: String, usual: Int, low: Int, high: Int)
   case violation(CheckFinding)
   /// A node has sent something that the contract does not allow.
   case malformed(node: Int, found: String?, expected: String)
@@ -96,6 +100,7 @@ enum CheckAction: Decodable {
   case heal
   case pause(node: Int)
   case resume(node: Int)
+  case setClock(node: Int, offsetMilliseconds: Int)
   case hold(from: [Int], to: [Int], isHeld: Bool)
   /// Waits until another message is held. Its result is the indices of all that are, one per copy.
   case awaitHeld(milliseconds: Int)

@@ -39,7 +39,7 @@ final class ExerciseRun: Workload {
     let seed = Int(truncatingIfNeeded: Mixing.combine(trial.seed, stableHash("checks")))
     try checks.ask(
       .begin(
-        scenario: scenario.id, nodes: trial.nodeCount, seed: seed, hasOutage: trial.isExtended,
+        scenario: scenario.id, nodes: trial.nodeCount, seed: seed, hasOutage: trial.hasLastingFaults,
         languageID: trial.languageID))
     checks.connect()
     if let network = scenario.network { trial.commandAlways(.control(.setNetwork(network))) }

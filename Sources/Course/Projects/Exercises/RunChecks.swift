@@ -48,6 +48,8 @@ final class RunChecks: ClientCode {
   func ask(_ question: CheckQuestion) throws -> CheckAnswer {
     trial.extraWork += Self.eventsPerQuestion
     switch try process.ask(question) {
+    case .quantity(let name, let usual, let low, let high):
+      return try ask(.drawn(Swarm(trial).shape(name, usual, in: low...high)))
     case .violation(let finding): throw violation(finding)
     case .malformed(let node, let found, let expected):
       let value = found.map(Text.init(fromProgram:)) ?? "a value of another type"

@@ -37,8 +37,8 @@ extension Suite {
 }
 
 extension Scenario {
-  /// An outage costs as much as many ordinary runs, so only one seed in so many has one.
-  private static let outagePeriod: Int = 16
+  /// An outage costs as much as many ordinary runs, so only one full seed in so many has one.
+  private static let outagePeriod: Int = 8
 
   init(_ declared: ExerciseManifest.Scenario, of manifest: ExerciseManifest, pool: CheckPool) {
     let phases = ScenarioPhases<ExerciseRun>(
@@ -46,15 +46,17 @@ extension Scenario {
     ) { _, run in
       try run.runScripts()
     }
+    let hasOutages = declared.outageSeconds ?? 0 > 0
     self.init(
       declared.id, Text(template: declared.title), points: declared.points, seeds: declared.plan.seeds,
       program: declared.exerciseProgram.id,
-      clusterSizes: declared.plan.nodes.map { $0 - declared.provided.count }
+      clusterSizes: declared.plan.nodes.map { $0 - declared.provided.count },
+      // A script says by itself where it hands over.
+      fullSeeds: FullSeeds(handsOver: false, lastingFaultsOneIn: hasOutages ? Self.outagePeriod : nil)
     ) { trial in
       try pool.withProcess { try phases.run(ExerciseRun(trial, declared, of: manifest, in: $0)) }
     }
     isPrivate = declared.isPrivate
-    if declared.outageSeconds ?? 0 > 0 { self = extended(oneIn: Self.outagePeriod) }
   }
 }
 

@@ -14,7 +14,7 @@ final class ProjectFaults {
   /// The node that is to crash permanently.
   private var doomed: Int?
 
-  /// - Parameter outageSeconds: How long an extended seed keeps a node down or cut off.
+  /// - Parameter outageSeconds: How long a lasting fault keeps a node down or cut off.
   init(_ trial: Trial, _ plan: ProjectManifest.Scenario, outageSeconds: Int = 0) {
     self.trial = trial
     self.plan = plan

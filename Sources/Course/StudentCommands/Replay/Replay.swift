@@ -42,14 +42,20 @@ package struct Replay {
   }
 
   /// Builds the student's current code, and returns how the run ends with it.
-  package func run(_ failure: RecordedFailure, in course: Course) throws -> SuiteRunner.SeedResult {
+  ///
+  /// Returns nil, and shows nothing, if the checks have changed and the failure does not repeat. Its seed may then stand for
+  /// another run, so that result says nothing about the bug.
+  package func run(_ failure: RecordedFailure, in course: Course) throws -> SuiteRunner.SeedResult? {
     let debug = if case .debugger = view { true } else { false }
     // Only optimised code decides whether a handler is too slow. A question about the run does not wait for it.
     let tiers = try failure.outcome == .hung && !debug ? TieredBuild(failure.suite, in: course) : nil
     if !view.isQuestion { _ = tiers?.awaitOptimised() }
     let program = try tiers?.unoptimised ?? WeekBuild(failure.suite, in: course).build()
+    let store = try ProgressStore(file: course.database)
+    let hasOtherChecks =
+      try store.checksDigest(ofFailure: failure.number) != ResultKey.checksDigest(of: failure.suite)
     // A debugger needs all nodes in one process.
-    let isApart = try !debug && ProgressStore(file: course.database).wasFoundApart(failure: failure.number)
+    let isApart = try !debug && store.wasFoundApart(failure: failure.number)
     let runner = SuiteRunner(
       program: program, baseSeed: failure.seed, mode: .student(isApart: isApart), tiers: tiers)
     var failure = failure
@@ -57,6 +63,7 @@ package struct Replay {
     let recorded = failure.alterations
     failure.alterations = failure.alterations.withFullWait
     var replayed = failure.replay(with: failure.alterations, on: runner)
+    if hasOtherChecks, !failure.isRepeated(by: replayed) { return nil }
     // Once the run gets past the failure, later checks may miss what shrinking has removed. Only the whole run is fair then.
     let isStuck = !failure.isRepeated(by: replayed) && replayed.violation?.kind == .progress
     if failure.isShrunk, !replayed.isFair || isStuck {

@@ -16,7 +16,7 @@ extension TestRun {
         continue
       }
       let passed = result.scenarios.filter {
-        $0.outcome == .passed && $0.seedsRun >= $0.scenario.ordinarySeeds
+        $0.outcome == .passed && $0.seedsRun >= $0.scenario.seeds
       }.map(\.scenario.id)
       let steps = try Handout(suite, course.language).steps(result.stage)
       let hasStagePassed = result.stage.scenarios.allSatisfy { passed.contains($0.id) }

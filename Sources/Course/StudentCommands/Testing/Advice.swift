@@ -100,7 +100,7 @@ enum Advice {
           ?? "Next: every stage is done. lab test\(argument) --for 10m searches for rare bugs."
     }
     let short = report.stages.map(\.result).filter { stage in
-      stage.scenarios.contains { $0.outcome == .passed && $0.seedsRun < $0.scenario.ordinarySeeds }
+      stage.scenarios.contains { $0.outcome == .passed && $0.seedsRun < $0.scenario.seeds }
     }.map(\.stage.id)
     guard !short.isEmpty else { return next.invitation }
     let advice = Stage.shortRunAdvice(for: short)

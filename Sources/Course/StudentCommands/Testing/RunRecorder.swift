@@ -93,7 +93,7 @@ package final class RunRecorder {
     // A failure that was found early is recorded then, in case the run is interrupted.
     guard recorded.insert(result.scenario.id).inserted else { return }
     // A scenario with very few seeds has run them all, so its record would change the points.
-    let hasAllSeeds = result.seedsRun >= result.scenario.ordinarySeeds || result.pooled != nil
+    let hasAllSeeds = result.seedsRun >= result.scenario.seeds || result.pooled != nil
     if result.isProvisional, hasAllSeeds, result.seedToShow == nil { return }
     if result.isUnconfirmedHang { return try recordFailure(result) }
     try store.record(ScenarioRecord(result, in: stage), run: run)

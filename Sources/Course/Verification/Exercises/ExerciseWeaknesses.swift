@@ -44,7 +44,7 @@ struct ExerciseWeaknesses {
 
   private func stagesWithoutShortcut() throws -> [String] {
     let limits = try suite.languages.flatMap { try Shortcut.all(of: suite.written(in: $0), in: repository) }
-      .flatMap(\.limits)
+      .flatMap(\.limits).filter { $0.bound == .atMost }
     return suite.stages.compactMap { stage in
       let points = limits.filter { $0.stage.id == stage.id }.map(\.points)
       guard let most = points.max() else {

@@ -8,12 +8,10 @@ public struct Scenario: Sendable {
   public let points: Int
   /// What it demands beside the properties that hold everywhere, as the handout prints it; nil for progress alone.
   public let bound: Text?
-  /// How many seeds `lab test` runs, without the extended ones.
-  public let ordinarySeeds: Int
-  /// Nil if it has no extended seeds.
-  var extendedSeeds: ExtendedSeeds?
-  /// Nil if it has no composed seeds.
-  var composedSeeds: ComposedSeeds?
+  /// How many seeds `lab test` runs.
+  public let seeds: Int
+  /// Nil if all of its seeds are scripted.
+  var fullSeeds: FullSeeds?
   /// What its script aims at; nil if it has no script, or if no design can avoid what the script does.
   public internal(set) var situation: Text?
   /// Which of the program's nodes runs in the world.
@@ -29,8 +27,8 @@ public struct Scenario: Sendable {
   public let isShrunk: Bool
   /// Judges all seeds together, once each of them has passed; nil if there is no more to judge.
   public let pool: Pool?
-  /// Runs one seed; throws what broke.
-  public internal(set) var run: @Sendable (Trial) throws -> Void
+  /// What `run` does once the trial knows its kind of seed.
+  let body: @Sendable (Trial) throws -> Void
   /// How its traces are shown: as its suite says, once it is part of one.
   public package(set) var descriptions: any TraceDescriptions = PlainDescriptions()
   /// Whether the program checks itself, as a project's does. It then needs all nodes in one process, and earns no points.
@@ -43,24 +41,23 @@ public struct Scenario: Sendable {
   public init(
     _ id: String, _ title: Text, points: Int, bound: Text? = nil, seeds: Int = 100, program: String,
     clusterSizes: [Int], spareNodes: Int = 0, isScattered: Bool = false, isShrunk: Bool = true,
-    pool: Pool? = nil, run: @escaping @Sendable (Trial) throws -> Void
+    pool: Pool? = nil, fullSeeds: FullSeeds? = nil, run: @escaping @Sendable (Trial) throws -> Void
   ) {
+    // A pool needs every seed to run its script to the end.
+    precondition(true || pool == nil || fullSeeds?.handsOver != true)
     self.id = id
     self.title = title
     self.points = points
     self.bound = bound
-    ordinarySeeds = seeds
+    self.seeds = seeds
+    self.fullSeeds = fullSeeds
     self.program = program
     self.clusterSizes = clusterSizes
     self.spareNodes = spareNodes
     self.isScattered = isScattered
     self.isShrunk = isShrunk
     self.pool = pool
-    self.run = { trial in
-      // An observer usually refers to the trial.
-      defer { trial.observers.all = [] }
-      try run(trial)
-    }
+    body = run
   }
 }
 
@@ -68,7 +65,7 @@ extension Scenario {
   /// How many seeds it runs where `count` are asked for, as in grading and in a soak: all of them, and enough to be judged
   /// together, if they are. One whose runs are so long that it has ten at most by itself runs so many of each hundred.
   public func seeds(whereOthersRun count: Int) -> Int {
-    max(ordinarySeeds > 10 ? count : (count * seeds + 99) / 100, pool?.leastSeeds ?? 0)
+    max(seeds > 10 ? count : (count * seeds + 99) / 100, pool?.leastSeeds ?? 0)
   }
 }
 

@@ -62,12 +62,12 @@ extension Scenario {
   /// A private scenario that runs this one with a variation.
   public func varied(_ variation: ScenarioVariation, id: String, title: String, points: Int) -> Scenario {
     var scenario = Scenario(
-      id, Text(verbatim: title), points: points, bound: bound, seeds: ordinarySeeds, program: program,
+      id, Text(verbatim: title), points: points, bound: bound, seeds: seeds, program: program,
       clusterSizes: variation.clusterSizes,
       spareNodes: spareNodes, isScattered: isScattered, isShrunk: isShrunk
     ) { trial in
       trial.faultScript = variation.steps
-      try run(trial)
+      try body(trial)
       guard trial.hasFollowedFaultScript else {
         throw LabError("\(variation.base) has no random faults that a script could replace")
       }

@@ -14,7 +14,7 @@ public struct HandOver: Error, Sendable {
   }
 }
 
-/// When a composed seed's script hands over.
+/// When a full seed's script hands over.
 enum HandOverPlan {
   case atSituation
   /// After the script's first fault, one offer in so many is taken.
@@ -25,8 +25,7 @@ extension Trial {
   private static let longWaitMilliseconds: Int = 2_000
   private static let maxInvolvedNodes: Int = 2
 
-  func compose(hasSituation: Bool) {
-    isComposed = true
+  func planHandOver(hasSituation: Bool) {
     var stream = RandomStream(seed: Mixing.combine(seed, stableHash("hand-over")))
     handOverState.plan =
       hasSituation && stream.chance(partsPerMillion: 600_000)

@@ -55,10 +55,10 @@ public final class Trial {
   public internal(set) var faultScript: [ScenarioVariation.Step] = []
   /// Whether a nemesis has taken a step of that script.
   public var hasFollowedFaultScript = false
-  /// Whether this is one of the scenario's extended seeds.
-  public internal(set) var isExtended: Bool = false
-  /// Whether this is one of the scenario's composed seeds.
-  public internal(set) var isComposed: Bool = false
+  /// Nil in a scripted seed. Scenarios do not ask for it, but draw from a `Swarm`.
+  package internal(set) var fullSeed: FullSeed?
+  /// Whether a nemesis also injects a long outage, a slowdown or a permanent crash in this run.
+  public internal(set) var hasLastingFaults: Bool = false
   /// The nodes that never restart.
   public internal(set) var lostNodes: [Int] = []
   /// Nil unless the run's coverage is wanted.

@@ -5,7 +5,7 @@ extension Trial {
   private static let bursts: Int = 5
   private static let burstMilliseconds: Int = 120
 
-  /// Lets a long time pass. In a composed seed, clients work in a few short bursts meanwhile, because constant work would cost
+  /// Lets a long time pass. In a full seed, clients work in a few short bursts meanwhile, because constant work would cost
   /// too much processor time.
   ///
   /// - Parameter idle: Lets the time between two bursts pass; nil to just advance it.
@@ -14,7 +14,7 @@ extension Trial {
     work: (_ milliseconds: Int) throws -> Void
   ) throws {
     let idle = idle ?? advance(milliseconds:)
-    guard isComposed else { return try idle(milliseconds) }
+    guard fullSeed != nil else { return try idle(milliseconds) }
     let slice = milliseconds / Self.bursts
     let burst = min(Self.burstMilliseconds, slice)
     try withoutHandOver {

@@ -1,7 +1,7 @@
 import LabKit
 import Runner
 
-/// Faults that take many rounds, or never end. Only extended seeds have them.
+/// Faults that take many rounds, or never end. `FullSeeds` says which seeds have them.
 extension Nemesis {
   /// How far a stage lets the lasting faults go.
   package struct LastingFaults {
@@ -9,7 +9,7 @@ extension Nemesis {
     package var maxDelayMilliseconds: Int = 1_200
     /// The longest outage; 0 for none.
     package var maxOutageSeconds: Int = 120
-    /// Whether every extended seed has an outage of that length, as a scenario with few such seeds needs.
+    /// Whether the lasting fault is always an outage of that length, as a scenario with few such seeds needs.
     package var alwaysHasLongestOutage: Bool = false
     /// The nodes of which one may crash and never restart. The stage must be able to progress without it.
     package var expendable: [Int] = []
@@ -26,7 +26,7 @@ extension Nemesis {
 
   /// Injects the lasting faults that this seed has. `run` does that once, in a random round.
   package func injectLastingFaults(work: Work) throws {
-    guard trial.isExtended, trial.faultScript.isEmpty else { return }
+    guard trial.hasLastingFaults, trial.faultScript.isEmpty else { return }
     if lasting.maxOutageSeconds > 0, swarm.hasLongOutage || lasting.alwaysHasLongestOutage {
       try holdOutage(work: work)
     } else if lasting.maxDelayMilliseconds > 0, disturbsNetwork {
@@ -95,9 +95,9 @@ extension Nemesis {
 }
 
 extension Swarm {
-  /// Whether a `Nemesis` has a long outage in this seed, and not a slowdown. Three extended seeds in eight do.
-  package var hasLongOutage: Bool { trial.isExtended && !enables("no-outage") }
+  /// Whether a `Nemesis` has a long outage in this seed, and not a slowdown. Of the seeds with lasting faults, three in eight do.
+  package var hasLongOutage: Bool { trial.hasLastingFaults && !enables("no-outage") }
 
   /// Whether a `Nemesis` stops one of its expendable nodes permanently in this seed.
-  package var losesNode: Bool { trial.isExtended && !enables("no-lost-node") }
+  package var losesNode: Bool { trial.hasLastingFaults && !enables("no-lost-node") }
 }

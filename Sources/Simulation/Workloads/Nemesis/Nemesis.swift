@@ -14,7 +14,7 @@ package final class Nemesis {
   package var didHeal: () -> Void = {}
   /// Called when a node restarts while messages of its previous incarnation are still in flight.
   package var didRestartWithDelayedMessages: (_ node: Int) -> Void = { _ in }
-  /// What an extended seed may do besides.
+  /// How far the lasting faults go, in a seed that has them.
   package var lasting: LastingFaults = LastingFaults()
   /// Strikes right after rare events.
   package let followUps: FollowUps
@@ -69,7 +69,7 @@ package final class Nemesis {
     let pace = swarm.setting("pace", 1, or: 3)
     begin()
     if let handOver = trial.handOver { try continueScript(after: handOver, work: work) }
-    let lastingRound = trial.isExtended ? trial.choices.next(in: 0...max(0, rounds * pace - 1)) : nil
+    let lastingRound = trial.hasLastingFaults ? trial.choices.next(in: 0...max(0, rounds * pace - 1)) : nil
     for round in 0..<max(rounds * pace, trial.faultScript.count) {
       if round == lastingRound { try injectLastingFaults(work: work) }
       let length = try step() ?? trial.choices.next(in: milliseconds) / pace

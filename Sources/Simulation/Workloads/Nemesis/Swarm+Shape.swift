@@ -1,22 +1,34 @@
 import LabKit
 import Runner
 
-/// The workload's shape, which only composed seeds draw. Every other seed gets the usual value.
+/// The shape of a run: its variations, and its counts, sizes and durations. Only full seeds draw it, and a scripted seed gets
+/// the usual value. Each outcome that has a chance of one in eight occurs in every group of full seeds.
 extension Swarm {
-  /// Whether the workload has a feature, such as repeated operations. Half of the composed seeds do.
-  package func shapeHas(_ feature: String) -> Bool { trial.isComposed && draw(feature, in: 0...1) == 0 }
+  /// Whether the run has a variation, such as repeated operations or another script. One full seed in `period` does.
+  package func shapeHas(_ feature: String, oneIn period: Int = 2) -> Bool {
+    precondition(period >= 2)
+    return trial.fullSeed != nil && draw(feature, in: 1...period) == 1
+  }
 
   /// The usual value or one of the others, all equally often.
   package func shape<Value>(_ name: String, _ usual: Value, or others: Value...) -> Value {
-    trial.isComposed ? ([usual] + others)[draw(name, in: 0...others.count)] : usual
+    trial.fullSeed == nil ? usual : ([usual] + others)[draw(name, in: 0...others.count)]
   }
 
-  /// A number from a range. Half of the draws are at or next to its ends, where off-by-one errors show.
+  /// A quantity from a range. Of eight full seeds, one gets each end, three get the usual value, and three any other.
+  ///
+  /// Bugs hide behind caps and expiries of unknown size, so each order of magnitude is equally likely among the others.
   package func shape(_ name: String, _ usual: Int, in range: ClosedRange<Int>) -> Int {
-    guard trial.isComposed else { return usual }
-    let (low, high) = (range.lowerBound, range.upperBound)
-    let ends = [low, low, min(low + 1, high), max(high - 1, low), high, high]
-    return shapeHas(name + "-boundary") ? ends[draw(name, in: 0...ends.count - 1)] : draw(name, in: range)
+    guard trial.fullSeed != nil else { return usual }
+    let span = range.upperBound - range.lowerBound
+    switch draw(name, in: 1...FullSeed.groupSize) {
+    case 1: return range.lowerBound
+    case 2: return range.upperBound
+    case 3...5 where span > 0:
+      let smallest = 1 << draw(name + "-magnitude", in: 0...Int.bitWidth - span.leadingZeroBitCount - 1)
+      return range.lowerBound + draw(name + "-value", in: smallest...min(span, 2 * smallest - 1))
+    default: return usual
+    }
   }
 
   /// The usual names, or as many distinct ones that a careless key or comparison confuses: each is a prefix of the next, they

@@ -8,19 +8,23 @@ import Runner
 package struct Swarm {
   /// The run that the choices are for.
   package let trial: Trial
-  private let seed: UInt64
+  private let phase: UInt64
 
   /// Creates the configuration of a run, or of one `phase` of a long run.
   package init(_ trial: Trial, phase: Int = 0) {
     self.trial = trial
-    seed = Mixing.combine(trial.seed, UInt64(phase))
+    self.phase = UInt64(phase)
   }
 
   /// One seed in four has every feature with its usual setting, for bugs that need many at once.
   private var usesEverything: Bool { draw("everything", in: 0...3) == 0 }
 
   func draw(_ name: String, in range: ClosedRange<Int>) -> Int {
-    Mixing.reduce(Mixing.combine(seed, stableHash(name)), to: range)
+    let key = stableHash(name)
+    let number =
+      trial.fullSeed?.number(for: Mixing.combine(key, phase))
+      ?? Mixing.combine(Mixing.combine(trial.seed, phase), key)
+    return Mixing.reduce(number, to: range)
   }
 
   /// Whether this seed has a feature. About five seeds in eight do.

@@ -4,7 +4,7 @@ import Runner
 /// The parts of a scenario, and the one runner that takes a seed through them:
 ///
 /// 1. The workload's invariants begin to watch, and it starts the nodes.
-/// 2. The script runs. In a composed seed it hands over at some point, and the workload continues it under random faults.
+/// 2. The script runs. In a full seed it hands over at some point, and the workload continues it under random faults.
 /// 3. Rounds of random faults follow.
 /// 4. The faults end, and the goals must be reached.
 /// 5. The epilogue runs.
@@ -52,15 +52,16 @@ package struct ScenarioPhases<Load: Workload>: Sendable {
 extension Scenario {
   /// Creates a scenario from its parts, which `ScenarioPhases` runs. The other parameters are the properties of their names.
   ///
+  /// - `fullSeeds`: Nil if every seed is scripted.
   /// - `faultRounds`: How many rounds of random faults follow the script.
   /// - `recovers`: False if the script has checks of its own in place of the workload's goals.
   /// - `workload`: Makes the workload, and prepares what must be there before the nodes start.
   /// - `script`: Brings about the scenario's situation. Shrinking may remove its faults, requests and waits.
   /// - `epilogue`: Checks that need the whole script, and that a run therefore skips if it has handed over.
   package init<Load: Workload>(
-    _ id: String, _ title: Text, points: Int, bound: Text? = nil, seeds: Int = 100, program: String,
+    _ id: String, _ title: Text, points: Int, bound: Text? = nil, seeds: Int = 64, program: String,
     clusterSizes: [Int], spareNodes: Int = 0, isScattered: Bool = false, isShrunk: Bool = true,
-    pool: Pool? = nil, faultRounds: Int = 0, recovers: Bool = true,
+    pool: Pool? = nil, fullSeeds: FullSeeds? = FullSeeds(), faultRounds: Int = 0, recovers: Bool = true,
     workload: @escaping @Sendable (Trial) throws -> Load,
     script: @escaping ScenarioPhases<Load>.Script = { _, _ in },
     epilogue: @escaping ScenarioPhases<Load>.Script = { _, _ in }
@@ -69,7 +70,7 @@ extension Scenario {
       faultRounds: faultRounds, recovers: recovers, script: script, epilogue: epilogue)
     self.init(
       id, title, points: points, bound: bound, seeds: seeds, program: program, clusterSizes: clusterSizes,
-      spareNodes: spareNodes, isScattered: isScattered, isShrunk: isShrunk, pool: pool
+      spareNodes: spareNodes, isScattered: isScattered, isShrunk: isShrunk, pool: pool, fullSeeds: fullSeeds
     ) { try phases.run(workload($0)) }
   }
 }

@@ -85,6 +85,70 @@ struct ExerciseStrengthTests {
     try exercise.run(test)
   }
 
+  @Test func `Sixteen seeds reach the end of a range, and find a bug behind a cap`() throws {
+    try exercise.run("mkdir try && cd try && lab start ids")
+    try exercise.solve(in: "try/ids", adding: "self.count %= 290")
+    let test = "cd try && lab test IA.crashes --seed 1 --seeds 16 --shrink-for 0s"
+    #expect(try exercise.run(test, status: 1).contains("--seed 0xffffff"))
+    try exercise.replace("high=300", with: "high=3")
+    try exercise.run(test)
+    try exercise.replace("usual=0", with: "usual=4")
+    #expect(try exercise.run(test, status: 70).contains("usual must be a whole number from 0 to 3, not 4"))
+  }
+
+  @Test func `A script sets a wall clock, until the script ends`() throws {
+    try exercise.write(
+      exercise.read("checks.py") + """
+        clock = exercise.program("server", ServerNode)
+        clock.scenario("IA.clock", "a clock jumps", points=1, seeds=1, rounds=0, clients=0)
+        @clock.script("Jump")
+        def jump(run):
+            "The clock goes back."
+            before = run.call("n1", NextId()).id
+            run.set_clock("n1", -7_200_000)
+            run.memory["before"] = before
+            return round((run.call("n1", NextId()).id - before) / 1000) == -7200
+        @clock.goal("Return")
+        def back(run):
+            "The clock is right again."
+            return run.call("n1", NextId()).id > run.memory["before"]
+        """, to: "checks.py")
+    try exercise.run("mkdir try && cd try && lab start ids")
+    try exercise.solve(in: "try/ids", adding: "return context.reply(Issued(int(context.wall_ms)), token)")
+    try exercise.run("cd try && lab test IA.clock")
+  }
+
+  @Test func `A mutant must keep the points that it states`() throws {
+    let mistake = "if self.count == 1: self.count = 0"
+    let verify = "lab verify ids --shortcuts --only repeats --seed 1"
+    try addMutant("repeats", mistake, header: "Keeps at least: IA 1")
+    #expect(try exercise.run(verify, status: 1).contains("but must keep at least 1"))
+    try addMutant("repeats", "self.count %= 290", header: "Keeps at least: IA 4")
+    #expect(try exercise.run(verify).contains("repeats keeps at least 4 of"))
+  }
+
+  @Test func `A failure that changed checks do not repeat is searched again, and never called fixed`() throws
+  {
+    try exercise.run("mkdir try && cd try && lab start ids")
+    try exercise.solve(in: "try/ids", adding: "self.count %= 290")
+    try exercise.run("cd try && lab test IA.crashes --seed 1 --shrink-for 0s", status: 1)
+    let replay = "cd try && lab replay 1"
+    try exercise.replace("# What a client sends next.", with: "# The next request.")
+    #expect(try exercise.run(replay, status: 1).contains("still fails"))
+
+    // With this range, the recorded seed issues no ids, and some others issue enough.
+    try exercise.replace("range(run.quantity(", with: "range(-run.quantity(")
+    try exercise.replace("low=0, high=300", with: "low=-300, high=0")
+    let found = try exercise.run(replay, status: 1)
+    #expect(found.contains("Searching IA.crashes again") && found.contains("IA.crashes failed"), "\(found)")
+
+    try exercise.replace("low=-300", with: "low=-3")
+    let missed = try exercise.run(replay, status: 5)
+    #expect(missed.contains("this is the code that had failure 1") && !missed.contains("passes now"))
+    try exercise.solve(in: "try/ids")
+    #expect(try !exercise.run(replay).contains("passes now"))
+  }
+
   @Test func `With retries, a server that stores nothing is not linearizable`() throws {
     try exercise.replace("ServerNode)", with: "ServerNode, retries=True)")
     try exercise.replace(

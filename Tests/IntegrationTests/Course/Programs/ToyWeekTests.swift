@@ -111,9 +111,9 @@ struct ToyWeekTests {
 
     let record = try #require(try ProgressStore(file: course.database).latestFailure())
     let failure = try RecordedFailure(record, in: suite, isWhole: false)
-    #expect(try Replay().run(failure, in: course).outcome == .failed)
+    #expect(try Replay().run(failure, in: course)?.outcome == .failed)
     try write(Self.solution, to: "student/toy/Sources/Toy/Counter.swift")
-    #expect(try Replay().run(failure, in: course).outcome == .passed)
+    #expect(try Replay().run(failure, in: course)?.outcome == .passed)
     #expect(try TestRun(course: course, suite: suite).perform(on: TestScreen()).points == 5)
 
     try write(Self.solution, to: "class/ana/Sources/Toy/Counter.swift")
