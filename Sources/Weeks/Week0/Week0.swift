@@ -28,9 +28,10 @@ extension Stage {
   fileprivate static let retry: Stage = Stage(
     "0B", "Retry", needs: ["0A"], hours: 0, minutes: 10,
     scenarios: [
-      cafe("0B.retry", "the link loses messages") { run in
+      cafe("0B.retry", "the link loses messages", hasFullSeeds: true) { run in
         run.loseMessages()
         for text in ["hello", "world", "again"] { try run.ask(.echo(text)) }
+        try run.askDuringOutage()
       }
     ], exploration: .retry)
 
@@ -48,15 +49,18 @@ extension Stage {
           try run.trial.endCrashes()
         }
       },
-      cafe("0C.chaos", "crashes, and lost, duplicated or late messages", faultRounds: 6),
+      cafe("0C.chaos", "crashes, and lost, duplicated or late messages", hasFullSeeds: true, faultRounds: 6) {
+        try $0.orderWithLateRetry()
+      },
     ], exploration: .exactlyOnce)
 
   private static func cafe(
-    _ id: String, _ title: Text, faultRounds: Int = 0,
-    script: @escaping @Sendable (CafeRun) throws -> Void = { _ in }
+    _ id: String, _ title: Text, hasFullSeeds: Bool = false, faultRounds: Int = 0,
+    script: @escaping @Sendable (CafeRun) throws -> Void
   ) -> Scenario {
     Scenario(
-      id, title, points: 1, program: "cafe", clusterSizes: [1], spareNodes: 1, faultRounds: faultRounds,
+      id, title, points: 1, seeds: 100, program: "cafe", clusterSizes: [1], spareNodes: 1,
+      fullSeeds: hasFullSeeds ? FullSeeds(handsOver: false) : nil, faultRounds: faultRounds,
       workload: CafeRun.init, script: { try script($1) })
   }
 }
