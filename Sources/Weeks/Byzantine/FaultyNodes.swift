@@ -10,6 +10,8 @@ struct FaultyNodes<Request: WireValue, Message: NodeMessage> {
   let faulty: [NodeID]
   /// The members that run the student's code.
   let correct: [NodeID]
+  /// Told about each lie.
+  var didSend: (Message, _ sender: NodeID, _ receivers: [NodeID]) -> Void = { _, _, _ in }
 
   init(_ trial: Trial, faulty: [Int]) {
     self.trial = trial
@@ -32,6 +34,7 @@ struct FaultyNodes<Request: WireValue, Message: NodeMessage> {
     guard !receivers.isEmpty, trial.takes(.fault) else { return false }
     trial.note(operation: "faulty-" + message.kind)
     trial.send(Command.send(message, to: receivers), to: sender.number, afterMicroseconds: 1_000 * delay)
+    didSend(message, sender, receivers)
     return true
   }
 

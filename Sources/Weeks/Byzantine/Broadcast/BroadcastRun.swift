@@ -5,17 +5,23 @@ import Workloads
 
 /// Broadcasts by correct and faulty origins.
 final class BroadcastRun: Workload {
-  let nodes: FaultyNodes<BroadcastValue, BroadcastMessage>
+  private static let longPrefix: String = String(repeating: "attack ", count: 15)
+
+  private(set) var nodes: FaultyNodes<BroadcastValue, BroadcastMessage>
   private let requiresTotality: Bool
   private var rules: BroadcastRules
+  private var votes: BroadcastVoteChecker?
   /// How many broadcasts each origin has started.
   private var counts: [NodeID: Int] = [:]
+  /// The second value of each broadcast of a faulty origin.
+  private var rivalValues: [BroadcastValue] = []
 
-  init(_ trial: Trial, liars: Int, requiresTotality: Bool) {
+  init(_ trial: Trial, liars: Int, requiresTotality: Bool, checksVotes: Bool) {
     nodes = FaultyNodes(trial, faulty: trial.randomMembers(liars))
     rules = BroadcastRules(faulty: nodes.faulty)
     self.requiresTotality = requiresTotality
-    trial.cancelHandOver()
+    votes = checksVotes ? BroadcastVoteChecker(size: trial.firstMembers, isReliable: requiresTotality) : nil
+    nodes.didSend = { [unowned self] in votes?.note($0, from: $1, to: $2) }
   }
 
   var trial: Trial { nodes.trial }
@@ -33,6 +39,12 @@ final class BroadcastRun: Workload {
     }
   }
 
+  /// Has faulty origins send another value for their oldest broadcasts, which a node must not have forgotten.
+  func reopenOldBroadcasts(afterMilliseconds idle: Int) throws {
+    try trial.advance(milliseconds: idle)
+    for rival in rivalValues.prefix(2) { BroadcastLie.supportLate(rival, through: nodes) }
+  }
+
   func endFaults() { trial.setAllLinks(LinkProfile()) }
 
   func requireGoals() throws {
@@ -41,8 +53,11 @@ final class BroadcastRun: Workload {
     if requiresTotality { try rules.requireTotality(among: nodes.correct) }
   }
 
+  func audit() throws { try votes?.requireValidVotes(for: rules.requested, among: nodes.correct) }
+
   private func observe(_ event: TraceEvent) throws {
     try rules.observe(event)
+    try votes?.observe(event)
     if let origin = rules.delivered.last?.what.id.origin, nodes.faulty.contains(origin) {
       trial.reachSituation()
     }
@@ -53,10 +68,11 @@ final class BroadcastRun: Workload {
       of: index == 0 || lies.isEmpty || trial.choices.chance(percent: 25) ? nodes.correct : nodes.faulty)
     counts[origin, default: 0] += 1
     let swarm = Swarm(trial)
-    let countsByOrigin = trial.isExtended || swarm.shapeHas("equal-numbers")
+    let countsByOrigin = swarm.shapeHas("equal-numbers")
     let id = BroadcastID(origin: origin, number: countsByOrigin ? counts[origin, default: 0] : index + 1)
     var values = swarm.shape(
-      "values", BroadcastLie.values, or: ["", "attack"], ["attack", "Attack"], ["1", "1:1"])
+      "values", BroadcastLie.values, or: ["", "attack"], ["attack", "Attack"], ["1", "1:1"],
+      [Self.longPrefix + "now", Self.longPrefix + "never"])
     if swarm.shapeHas("alternating-values"), index.isMultiple(of: 2) { values.reverse() }
     if !lies.isEmpty, nodes.correct.contains(origin), swarm.shapeHas("early-lies") {
       // The origin uses this id later, or never.
@@ -69,9 +85,9 @@ final class BroadcastRun: Workload {
     }
     if !lies.isEmpty {
       trial.choices.element(of: lies).tell(about: id, values: values, through: nodes)
-      if swarm.shapeHas("late-lies") {
-        BroadcastLie.supportLate(BroadcastValue(id, value: values[1]), through: nodes)
-      }
+      let rival = BroadcastValue(id, value: values[1])
+      if swarm.shapeHas("late-lies") { BroadcastLie.supportLate(rival, through: nodes) }
+      if nodes.faulty.contains(origin) { rivalValues.append(rival) }
     }
     try trial.advance(milliseconds: trial.choices.next(in: 1...60))
   }

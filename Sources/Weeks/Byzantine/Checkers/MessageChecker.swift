@@ -11,28 +11,12 @@ package struct MessageChecker {
     let sequence: Int
   }
 
-  /// Who has voted for what, and which replicas can know that.
-  private struct Votes {
-    private var toAll: [PBFT.Assignment: Set<NodeID>] = [:]
-    private var toOne: [NodeID: [PBFT.Assignment: Set<NodeID>]] = [:]
-
-    mutating func add(_ assignment: PBFT.Assignment, by voter: NodeID, to receivers: [NodeID]?) {
-      if receivers == nil { toAll[assignment, default: []].insert(voter) }
-      for receiver in receivers ?? [] { toOne[receiver, default: [:]][assignment, default: []].insert(voter) }
-    }
-
-    /// A replica's own vote always counts.
-    func voters(for assignment: PBFT.Assignment, knownTo replica: NodeID) -> Set<NodeID> {
-      toAll[assignment, default: []].union(toOne[replica]?[assignment] ?? []).union([replica])
-    }
-  }
-
   let group: ReplicaGroup
   /// The highest view that a correct replica has asked for, by replica.
   private(set) var requestedViews: [NodeID: Int] = [:]
   private(set) var proposed: Set<PBFT.Assignment> = []
-  private var prepares: Votes = Votes()
-  private var commits: Votes = Votes()
+  private var prepares: Votes<PBFT.Assignment> = Votes()
+  private var commits: Votes<PBFT.Assignment> = Votes()
   private var accepted: [Slot: PBFT.Digest] = [:]
   private(set) var ownCommits: [NodeID: [PBFT.Assignment]] = [:]
   /// The assignments of each valid new-view message, by view.

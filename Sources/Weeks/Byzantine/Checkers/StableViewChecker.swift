@@ -1,10 +1,12 @@
 import Checkers
 import LabKit
 
-/// Checks that no correct replica goes past the first correct primary, on a network that has always been fast.
+/// Checks that the correct replicas leave a silent primary in time, and go no further than the first correct primary, on a
+/// network that has always been fast.
 package struct StableViewChecker {
   /// The longest delay of a message on a fast network.
   private static let delayMilliseconds: Int = 10
+  private static let maxFirstTimeoutMilliseconds: Int = 3 * ByzantineBounds.timeoutMilliseconds.upperBound
 
   private let group: ReplicaGroup
   /// The first view whose primary is correct.
@@ -15,6 +17,7 @@ package struct StableViewChecker {
   private var executions: [NodeID: (count: Int, lastMilliseconds: Int)] = [:]
   /// Whether a design from the paper had a reason to leave that view, after which the others may have to follow.
   private var isExcused: Bool = false
+  private var hasSeenViewChange: Bool = false
 
   /// Creates a checker that has seen no message.
   package init(_ group: ReplicaGroup, faulty: [NodeID]) {
@@ -32,6 +35,22 @@ package struct StableViewChecker {
   /// Notes that a correct replica has executed a request.
   package mutating func noteExecution(by replica: NodeID, atMilliseconds time: Int) {
     executions[replica] = ((executions[replica]?.count ?? 0) + 1, time)
+  }
+
+  /// Checks when the first view change is sent, in a run whose faulty replicas do nothing to postpone it.
+  mutating func checkFirstTimeout(_ message: PBFTMessage, from sender: NodeID, atMilliseconds time: Int)
+    throws
+  {
+    guard case .viewChange = message, !hasSeenViewChange else { return }
+    hasSeenViewChange = true
+    guard view > 0, !isExcused, executions.isEmpty, let requested = requests.values.min(),
+      time - requested > Self.maxFirstTimeoutMilliseconds
+    else { return }
+    throw Violation(
+      .firstTimeout,
+      seen:
+        "\(sender) was the first replica to ask for a new view, \(time - requested) ms after the first request.",
+      subjects: [Subject(.view, 1)], at: [sender])
   }
 
   /// Checks and notes a message of a correct node.

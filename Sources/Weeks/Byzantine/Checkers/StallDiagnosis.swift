@@ -10,6 +10,9 @@ package struct StallDiagnosis {
     let nodes: [NodeID]
   }
 
+  /// How soon a client has its result if every message takes the longest delay.
+  static let slowProgressSeconds: Int = 300
+
   private let messages: MessageChecker
   private let executions: ExecutionChecker
   private let correct: [NodeID]
@@ -51,6 +54,17 @@ package struct StallDiagnosis {
     return Violation(
       .progress, seen: ([symptom] + stalls.map(\.text)).joined(by: " "),
       subjects: stalls.first?.subjects ?? [], at: stalls.flatMap(\.nodes) + [client])
+  }
+
+  /// The violation for a client that has no result while every message takes the longest delay.
+  func slowViolation(client: NodeID) -> Violation {
+    let lastView = max(view, messages.requestedViews.values.max() ?? 0)
+    return Violation(
+      .growingTimeout,
+      seen: """
+        The client \(client) has no result after \(Self.slowProgressSeconds) s in which every message took \
+        \(ByzantineBounds.maxDelayMilliseconds) ms. No replica is faulty, and they have reached view \(lastView).
+        """, subjects: [Subject(.view, lastView)], at: correct + [client])
   }
 
   /// The step of the current view that keeps a replica from executing the clients' requests; nil if there is none.

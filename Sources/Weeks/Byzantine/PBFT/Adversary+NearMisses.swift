@@ -135,7 +135,7 @@ extension Adversary {
       prePrepares: valid.prePrepares.dropLast() + [PBFT.PrePrepare(last.assignment, request: other)])
     // A replica that takes the requests from the certificates may enter the view, so the checkers allow that.
     if send(.newView(forged), from: primary, to: nodes.correct) {
-      didSend(.newView(valid), primary, nodes.correct)
+      nodes.didSend(.newView(valid), primary, nodes.correct)
     }
     let rival = proposal(other, view: valid.view, sequence: valid.prePrepares.count)
     send(.prePrepare(rival), from: primary, to: nodes.correct)

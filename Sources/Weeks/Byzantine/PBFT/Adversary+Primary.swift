@@ -13,6 +13,12 @@ extension Adversary {
     for request in random.shuffled(Array(requests.suffix(2))) { propose(request) }
   }
 
+  /// Has the faulty primary of view 0 order some requests correctly, and then fall silent.
+  func leadCorrectly(requests count: Int) {
+    shape.honestProposals = count
+    leadership = (view: 0, next: 1, remaining: count)
+  }
+
   func propose(_ request: Signed<PBFT.Request>) {
     guard let (view, next, remaining) = leadership, remaining > 0 else { return }
     var random = nodes.trial.stream(for: "propose-\(view)-\(next)")

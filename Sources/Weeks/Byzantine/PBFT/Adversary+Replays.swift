@@ -20,8 +20,13 @@ extension Adversary {
 
   /// Sends the oldest and the newest requests again, after the clients have their results.
   func replayToIdleReplicas() {
-    guard nodes.trial.isComposed, !tricks.isEmpty else { return }
+    guard !tricks.isEmpty else { return }
     replay(requests.prefix(1) + requests.dropFirst().suffix(PBFTRun.clientCount))
+  }
+
+  /// Has a primary that has stopped propose the oldest requests again.
+  func proposeOldestAgain() {
+    for old in proposals.prefix(PBFTRun.clientCount) { proposeAfterStopping(old.request) }
   }
 
   /// Passes on a correct replica's signed vote, which must not count as a second one.

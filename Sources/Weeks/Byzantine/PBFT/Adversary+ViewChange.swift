@@ -5,7 +5,7 @@ extension Adversary {
   /// Asks for later views, also in the names of correct replicas, and announces one without a quorum.
   func disrupt(_ random: inout RandomStream) {
     let liar = random.element(of: nodes.faulty)
-    let view = (viewChanges.keys.max() ?? 0) + random.next(in: 1...group.size)
+    let view = (viewChanges.keys.max() ?? 0) + random.next(in: 1...group.size) + shape.skippedViews
     let signers = random.chance(percent: 30) ? nodes.correct : nodes.faulty
     let votes = signers.map { signed(PBFT.ViewChange(view: view, certificates: []), by: $0) }
     for vote in votes { send(.viewChange(vote), from: vote.isValid ? vote.signer : liar, to: nodes.correct) }

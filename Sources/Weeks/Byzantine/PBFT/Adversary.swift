@@ -21,12 +21,10 @@ final class Adversary {
     case forgeViews
   }
 
-  let nodes: FaultyNodes<PBFTNumber, PBFTMessage>
+  var nodes: FaultyNodes<PBFTNumber, PBFTMessage>
   let group: ReplicaGroup
   var tricks: Set<Trick>
-  let shape: AdversaryShape
-  /// Told about each lie.
-  var didSend: (PBFTMessage, _ sender: NodeID, _ receivers: [NodeID]) -> Void = { _, _, _ in }
+  var shape: AdversaryShape
 
   /// The clients' requests, in the order of their first appearance.
   var requests: [Signed<PBFT.Request>] = []
@@ -77,9 +75,7 @@ final class Adversary {
   /// Returns false if shrinking has removed this lie.
   @discardableResult
   func send(_ message: PBFTMessage, from sender: NodeID, to receivers: [NodeID]) -> Bool {
-    guard nodes.send(message, from: sender, to: receivers) else { return false }
-    didSend(message, sender, receivers)
-    return true
+    nodes.send(message, from: sender, to: receivers)
   }
 
   /// A pre-prepare in a replica's name. Its signature is valid only if that replica is faulty.

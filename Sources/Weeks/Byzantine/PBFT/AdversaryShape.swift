@@ -1,7 +1,7 @@
 import Runner
 import Workloads
 
-/// How the adversary varies its tricks in a composed seed. In every other seed, all of these are off.
+/// How the adversary varies its tricks in a full seed. In a scripted seed, all of these are off.
 struct AdversaryShape {
   /// A message that faulty replicas keep sending while a client waits, and that must not restart a timer.
   enum Distraction {
@@ -11,7 +11,7 @@ struct AdversaryShape {
   }
 
   /// How many requests a faulty primary of view 0 orders correctly before it lies.
-  let honestProposals: Int
+  var honestProposals: Int
   /// Whether a faulty primary stops after a proposal that is just enough, or just too little, for a certificate.
   let endsAtThreshold: Bool
   /// Whether lies are also valid messages with exactly one condition broken.
@@ -20,6 +20,8 @@ struct AdversaryShape {
   let forwardsVotes: Bool
   /// Whether the correct replicas must complete a view change's quorum by themselves.
   let withholdsViewChanges: Bool
+  /// How many views faulty replicas skip, in addition, when they ask for a needless one.
+  let skippedViews: Int
   let distraction: Distraction?
 
   init(_ trial: Trial, requestCount: Int) {
@@ -29,6 +31,7 @@ struct AdversaryShape {
     usesNearMisses = swarm.shape("near-misses", false, or: true, true, true, true)
     forwardsVotes = swarm.shapeHas("forwarding")
     withholdsViewChanges = swarm.shapeHas("withholding")
+    skippedViews = swarm.shape("skipped-views", 0, in: 0...500)
     distraction = swarm.shape(
       "distraction", nil, or: .repeatedRequest, .repeatedViewChange, .nullProposal, .replayedProposal)
   }

@@ -6,7 +6,7 @@ extension Requirement {
     oneAssignment, validProposal, prepared, committed, order, once, reply, result, progress,
     everyReplicaExecutes, leftView, certificates,
     validCertificates, newView, invalidCertificateIgnored, verifiedNewView, carriedAssignments, stable,
-    viewProgress, noRunningAhead, joining,
+    viewProgress, noRunningAhead, joining, firstTimeout, growingTimeout,
   ]
 
   static let oneAssignment: Requirement = Requirement(
@@ -170,5 +170,21 @@ extension Requirement {
     sentence: """
       A replica asks for a view beyond the next one only if f + 1 replicas have asked for that view or a \
       later one.
+      """)
+
+  static let firstTimeout: Requirement = Requirement(
+    "a-silent-primary-is-suspected-in-time", stage: "BD", title: "A silent primary is suspected in time",
+    source: "PBFT, 4.4",
+    sentence: """
+      If the primary of view 0 stays silent on a fast network, a replica asks for a new view within 3 s of \
+      the first request that a client sends to all.
+      """)
+
+  static let growingTimeout: Requirement = Requirement(
+    "no-progress-on-a-slow-network", stage: "BD", kind: .progress, title: "No progress on a slow network",
+    source: "PBFT, 4.5.2",
+    sentence: """
+      The timeout doubles each time that it fires, so a client gets its result within 300 s even if the \
+      network stays slow.
       """)
 }

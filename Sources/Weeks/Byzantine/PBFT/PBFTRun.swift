@@ -8,12 +8,14 @@ enum PBFTStage {
   case normalCase, viewChange
 }
 
-/// A run of PBFT: two clients with a few requests each, the adversary, and the checkers.
+/// A run of PBFT: the clients, the adversary, and the checkers.
 final class PBFTRun: Workload {
   static let program: String = "pbft"
   static let clientCount: Int = 2
   /// How long the network may be slow.
   static let faultMilliseconds: Int = 4_000
+  /// After a view change, a client that asks the old primary first needs a timeout for each request.
+  private static let maxFinalRequests: Int = 40
 
   private struct Client {
     let id: NodeID
@@ -66,7 +68,7 @@ final class PBFTRun: Workload {
     self.stage = stage
     self.workload = workload
     clients = zip(1..., workload.pauses).map { Client(id: NodeID(trial.firstMembers + $0), pauses: $1) }
-    adversary.didSend = { [unowned self] in
+    adversary.nodes.didSend = { [unowned self] in
       messages.note($0, from: $1, to: $2)
       runAhead.note($0, fromFaulty: $1)
     }
@@ -109,7 +111,9 @@ final class PBFTRun: Workload {
   /// Makes the network fast, and ends the clients' pauses.
   func endFaults() {
     trial.setAllLinks(LinkProfile())
-    for index in clients.indices { clients[index].pauses = clients[index].pauses.map { _ in 0 } }
+    for index in clients.indices {
+      clients[index].pauses = clients[index].pauses.prefix(Self.maxFinalRequests).map { _ in 0 }
+    }
   }
 
   /// The clients must get all their results.
@@ -121,7 +125,17 @@ final class PBFTRun: Workload {
     adversary.replayToIdleReplicas()
     // Slower replicas are checked too, and so is a timer that should have stopped.
     try trial.advance(milliseconds: 2 * ByzantineBounds.timeoutMilliseconds.upperBound)
-    if isNetworkFast, stableView.view == 0 { try executions.checkAllExecuted(by: nodes.correct) }
+    if stage == .normalCase, isNetworkFast { try executions.checkAllExecuted(by: nodes.correct) }
+  }
+
+  /// The clients must get their results although the network is still slow.
+  func requireResultsOnSlowNetwork() throws {
+    try trial.always {
+      try work(until: trial.nowMilliseconds + trial.timeLimit(1_000 * StallDiagnosis.slowProgressSeconds))
+      if let client = clients.first(where: { $0.pending != nil }) {
+        throw diagnosis.slowViolation(client: client.id)
+      }
+    }
   }
 
   private var isClientWaiting: Bool { clients.contains { $0.pending != nil } }
@@ -215,6 +229,9 @@ final class PBFTRun: Workload {
         request.content, isSentToAll: receivers.count >= trial.firstMembers, atMilliseconds: time)
     }
     if isNetworkFast {
+      if adversary.tricks.isEmpty {
+        try stableView.checkFirstTimeout(message, from: node, atMilliseconds: time)
+      }
       try stableView.check(message, from: node, atMilliseconds: time) { diagnosis.stall(of: node) }
     }
     try runAhead.check(message, from: node)

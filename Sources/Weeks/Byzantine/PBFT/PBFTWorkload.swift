@@ -4,8 +4,8 @@ import Workloads
 
 /// For each client, how many milliseconds it pauses before each of its requests.
 struct PBFTWorkload {
-  /// Three requests per client, without a pause.
-  static let burst: PBFTWorkload = PBFTWorkload(pauses: [[0, 0, 0], [0, 0, 0]])
+  /// A new view orders the whole log again at once, so a much longer one would look like a message storm.
+  static let maxHistory: Int = 140
   static let singleRequest: PBFTWorkload = PBFTWorkload(pauses: [[0], []])
 
   let pauses: [[Int]]
@@ -16,18 +16,22 @@ struct PBFTWorkload {
 
   init(pauses: [[Int]]) { self.pauses = pauses }
 
-  /// `burst`, except that a composed seed draws the number of requests, their pauses and their amounts.
-  static func drawn(_ trial: Trial, allowsPauses: Bool = true) -> PBFTWorkload {
-    guard trial.isComposed else { return burst }
+  /// Two clients with three requests each. A full seed draws the number of clients and requests, their pauses and amounts.
+  ///
+  /// - Parameter history: How many more requests the first client sends first, without a pause.
+  static func drawn(_ trial: Trial, history: Int = 0, allowsPauses: Bool = true) -> PBFTWorkload {
     let swarm = Swarm(trial)
     var random = trial.stream(for: "pauses")
     // With more than nine requests, sequence numbers that are sorted as text are out of order.
-    let counts =
-      swarm.isRare("long-log")
+    var counts =
+      swarm.shapeHas("twelve-requests", oneIn: 8)
       ? [11, 1] : swarm.shape("requests", [3, 3], or: [1, 0], [0, 2], [2, 2], [3, 1])
+    let idleClients = trial.nodes.count - trial.firstMembers - counts.count
+    counts += Array(repeating: 3, count: swarm.shape("more-clients", 0, in: 0...idleClients))
     let maxPause = allowsPauses ? swarm.shape("pause", 0, or: 0, 30, 1_200) : 0
-    var workload = PBFTWorkload(
-      pauses: counts.map { (0..<$0).map { $0 == 0 ? 0 : random.next(in: 0...maxPause) } })
+    var pauses = counts.map { (0..<$0).map { $0 == 0 ? 0 : random.next(in: 0...maxPause) } }
+    pauses[0].insert(contentsOf: Array(repeating: 0, count: history), at: 0)
+    var workload = PBFTWorkload(pauses: pauses)
     workload.amounts = swarm.shape("amounts", nil, or: nil, [7], [0, 5, -5], [-3, 1 << 40, 0, 0])
     return workload
   }

@@ -1,5 +1,6 @@
 import LabKit
 import Runner
+import Workloads
 
 /// Delays each correct primary's proposal until its backups have left the view, so that the first primary leads again.
 ///
@@ -14,9 +15,9 @@ struct PrimaryRotation {
   /// A run with this script.
   static func run(_ trial: Trial) -> PBFTRun {
     let run = PBFTRun(
-      trial, .viewChange, faulty: [clusterSize], tricks: [], workload: .singleRequest, handsOver: true)
+      trial, .viewChange, faulty: [clusterSize], tricks: [], workload: .singleRequest,
+      handsOver: Swarm(trial).shapeHas("hand-over", oneIn: 4))
     run.isNetworkFast = false
-    run.situation = .primaryProposesAgain
     run.script = { try PrimaryRotation(trial: trial, run: $0).play() }
     return run
   }
