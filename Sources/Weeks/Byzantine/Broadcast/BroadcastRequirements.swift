@@ -66,5 +66,5 @@ extension Requirement {
   static let deliveryQuorum: Requirement = Requirement(
     "delivery-needs-a-quorum-of-readies", stage: "BB", title: "Delivery needs a quorum of readies",
     source: "Bracha 1987, 2",
-    sentence: "In BB, a node delivers a value only after 2f + 1 different nodes have sent ready for it.")
+    sentence: "A node delivers a value only after 2f + 1 different nodes have sent ready for it.")
 }
