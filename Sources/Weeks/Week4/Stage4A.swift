@@ -14,8 +14,8 @@ extension Stage {
 
   private static let trip = Scenario(
     "4A.trip", "five consecutive failures open that service's breaker", points: 2,
-    bound: "reject immediately when open; time out after \(notes.timeoutMilliseconds) ms", program: "breaker",
-    clusterSizes: [1],
+    bound: "reject immediately when open; time out after \(notes.timeoutMilliseconds) ms", seeds: 32,
+    program: "breaker", clusterSizes: [1], fullSeeds: nil,
     workload: { CallerClients($0, notes) },
     script: { _, clients in
       try clients.work(rounds: 60)
@@ -27,11 +27,10 @@ extension Stage {
   private static let probe = Scenario(
     "4A.probe", "after 60 s, one probe is admitted and other calls rejected", points: 2,
     bound: "stay open for \(notes.openMilliseconds / 1_000) s, then admit one probe at a time",
-    program: "breaker",
-    clusterSizes: [1]
+    program: "breaker", clusterSizes: [1], fullSeeds: FullSeeds(handsOver: false)
   ) { trial in
-    let clients = CallerClients(trial, BreakerSettings(probes: trial.choices.next(in: 1...3)))
-    return clients
+    let probes = Swarm(trial).shape("probes", trial.choices.next(in: 1...3), in: 1...8)
+    return CallerClients(trial, BreakerSettings(probes: probes))
   } script: { _, clients in
     clients.load = .init(failsPercent: (sick: 90, well: 30), burst: 1...8, longRestPercent: 20)
     try clients.work(rounds: 80)
@@ -41,7 +40,9 @@ extension Stage {
 
   private static let late = Scenario(
     "4A.late", "calls end after the breaker has opened or closed again", points: 2,
-    bound: "ignore outcomes of calls admitted in an earlier state", program: "breaker", clusterSizes: [1]
+    bound: "ignore outcomes of calls admitted in an earlier state", seeds: 96, program: "breaker",
+    clusterSizes: [1],
+    fullSeeds: nil
   ) { trial in
     let clients = CallerClients(
       trial,
@@ -60,20 +61,26 @@ extension Stage {
 
   private static let share = Scenario(
     "4A.share", "a failure rate opens the breaker; slow calls are failures", points: 2,
-    bound: "follow the configured thresholds and timeouts", program: "breaker", clusterSizes: [1]
+    bound: "follow the configured thresholds and timeouts", seeds: 96, program: "breaker", clusterSizes: [1],
+    fullSeeds: FullSeeds(handsOver: false)
   ) { trial in
     CallerClients(
-      trial, trial.isComposed ? BreakerSettings(Swarm(trial), isShare: true) : settings(isShare: true, trial))
+      trial, drawsLimit(trial) ? BreakerSettings(Swarm(trial), isShare: true) : settings(isShare: true, trial)
+    )
   } script: { trial, clients in
-    trial.cancelHandOver()
-    clients.load =
-      trial.isComposed
-      ? .init(Swarm(trial), for: clients.settings)
-      : .init(failsPercent: (sick: 60, well: 15), slowPercent: 15, burst: 1...6)
-    try clients.work(rounds: trial.isComposed ? 120 : 100)
-  } epilogue: { trial, clients in
-    if !trial.isComposed { try clients.checker.requireOpenings() }
-  }.composed(oneIn: 2)
+    if drawsLimit(trial) {
+      try clients.approachLimit()
+      clients.load = .init(Swarm(trial), for: clients.settings)
+    } else {
+      clients.load = .init(failsPercent: (sick: 60, well: 15), slowPercent: 15, burst: 1...6)
+    }
+    try clients.work(rounds: 100)
+  } epilogue: { _, clients in
+    try clients.checker.requireOpenings()
+  }
+
+  /// Whether 4A.share has a limit at which rounding shows, instead of a multiple of 10 %.
+  private static func drawsLimit(_ trial: Trial) -> Bool { BreakerSettings.drawWindow(Swarm(trial)) != nil }
 
   private static let clock = Scenario(
     "4A.clock", "the wall clock jumps forward and backward", points: 1,
@@ -92,17 +99,18 @@ extension Stage {
     }
   } epilogue: { _, clients in
     try clients.checker.requireOpenings()
-  }.composed()
+  }
 
   private static let chaos = Scenario(
     "4A.chaos", "new settings and restarts; messages lost, duplicated or late", points: 1,
-    bound: "follow the configured thresholds and timeouts", program: "breaker", clusterSizes: [1]
+    bound: "follow the configured thresholds and timeouts", seeds: 96, program: "breaker", clusterSizes: [1],
+    fullSeeds: FullSeeds(lastingFaultsOneIn: 4)
   ) { trial in
     let isShare = trial.choices.chance(partsPerMillion: 500_000)
     let clients = CallerClients(trial, settings(isShare: isShare, trial))
     return clients
   } script: { trial, clients in
-    if trial.isComposed { return }
+    try trial.handOverIfPlanned()
     let swarm = Swarm(trial)
     clients.load = .init(
       failsPercent: (sick: swarm.setting("failures", 70, or: 100), well: 15),
@@ -117,9 +125,8 @@ extension Stage {
       if trial.choices.chance(partsPerMillion: 400_000) { try clients.restartCaller() }
       try clients.use(settings(isShare: trial.choices.chance(partsPerMillion: 500_000), trial))
     }
-    if trial.isExtended { try clients.endureLastingFaults(swarm) }
     try clients.work(rounds: 10)
-  }.extended().composed(oneIn: 2)
+  }
 
   /// Any settings of a kind.
   private static func settings(isShare: Bool, _ trial: Trial) -> BreakerSettings {

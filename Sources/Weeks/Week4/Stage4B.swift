@@ -20,16 +20,15 @@ extension Stage {
     "4B.deadline", "each call has a deadline that is propagated to the service",
     points: 3,
     bound: "answer by the deadline, or give up within \(ProxyBounds.marginMilliseconds) ms after it",
-    program: "proxy", clusterSizes: [2]
+    // The random phases need retries, which come later in the stage.
+    program: "proxy", clusterSizes: [2], fullSeeds: FullSeeds(handsOver: false)
   ) { trial in
     var settings = ProxySettings(attemptMilliseconds: 10_000)
     settings.permits = trial.choices.next(in: 1...3)
     settings.places = trial.choices.next(in: 0...6)
-    let clients = ProxyClients(trial, settings)
-    return clients
+    return ProxyClients(trial, settings, modelling: ProxyClients.drawModelledProxy(trial))
   } script: { trial, clients in
-    // The random phases need retries, which come later in the stage.
-    trial.cancelHandOver()
+    let jumpsClock = Swarm(trial).shapeHas("clock-jumps")
     for _ in 0..<60 {
       let service = trial.choices.next(in: 0...1)
       let route = trial.choices.chance(partsPerMillion: 500_000) ? clients.directRoute : chain
@@ -46,18 +45,18 @@ extension Stage {
             service, through: route, within: limit, repetition, manners: [(outcome, milliseconds: takes)])
         }
       }
-      if trial.isComposed, trial.chance(percent: 20) { trial.jumpWallClock(of: clients.directRoute[0]) }
+      if jumpsClock, trial.chance(percent: 20) { trial.jumpWallClock(of: clients.directRoute[0]) }
       try trial.advance(milliseconds: rest)
     }
-    if trial.isComposed { try clients.settle(milliseconds: 2_000) }
-  }.composed()
+    try clients.settle(milliseconds: 2_000)
+  }
 
   private static let retry = Scenario(
     "4B.retry", "one attempt in ten fails; not every call is safe to retry",
     points: 3,
     bound: "answer at least \(ProxyBounds.answeredPercent)% of the calls that can succeed with retries",
     program: "proxy", clusterSizes: [2], recovers: false,
-    workload: { ProxyClients($0, ProxySettings()) }
+    workload: { ProxyClients($0, ProxySettings(), modelling: ProxyClients.drawModelledProxy($0)) }
   ) { trial, clients in
     let settings = clients.settings
     // Two attempts that come to nothing, and the waits for them, take no longer than this.
@@ -89,24 +88,38 @@ extension Stage {
     try trial.always {
       try clients.checker.requireRetries(of: attainable.filter(allowance.covers), at: clients.directRoute[0])
     }
-  }.composed()
+    if clients.checker.modelledProxy != nil { try answerDuringBackoff(clients) }
+  }
+
+  /// A few calls get their answer just after the timeout. A proxy must pass it on or retry, and the model checks which.
+  private static func answerDuringBackoff(_ clients: ProxyClients) throws {
+    let late = clients.settings.attemptMilliseconds + 10
+    for _ in 0..<4 where clients.trial.takes(.request) {
+      clients.ask(
+        0, through: clients.testedRoute, within: 1_000,
+        manners: [(.answers, milliseconds: late), (.answers, milliseconds: 0)])
+      try clients.settle(milliseconds: 1_100)
+    }
+  }
 
   private static let jitter = Scenario(
     "4B.jitter", "fifty calls fail at the same instant, then fail again", points: 2,
     bound: "at most \(ProxyBounds.busiestPercent)% of first retries in any 100 ms window",
-    program: "proxy", clusterSizes: [2], isShrunk: false, recovers: false
+    program: "proxy", clusterSizes: [2], isShrunk: false, fullSeeds: FullSeeds(handsOver: false),
+    recovers: false
   ) { trial in
-    if trial.isComposed { return ProxyClients(trial, ProxyClients.backoffSettings(trial)) }
+    if let proxy = ProxyClients.drawModelledProxy(trial) {
+      return ProxyClients(trial, ProxyClients.backoffSettings(trial), modelling: proxy)
+    }
     let settings = ProxySettings(
       backoffMilliseconds: 2_000, longestBackoffMilliseconds: 3_000, retryReserve: 400, permits: 15,
       places: 50)
-    let clients = ProxyClients(trial, settings)
+    let clients = ProxyClients(trial, settings, modelling: nil)
     clients.settingsByProxy[ProxyClients.back]?.backoffMilliseconds = shortBackoff / 2
     clients.settingsByProxy[ProxyClients.back]?.longestBackoffMilliseconds = shortBackoff
     return clients
-  } script: { trial, clients in
-    trial.cancelHandOver()
-    if trial.isComposed { return try clients.failRepeatedly() }
+  } script: { _, clients in
+    if clients.checker.modelledProxy != nil { return try clients.failRepeatedly() }
     let names = (0..<50).map { _ in
       clients.ask(
         0, through: direct, within: 60_000,
@@ -124,7 +137,7 @@ extension Stage {
     try clients.settle(milliseconds: limit)
     try clients.checker.requireAnswer(
       to: name, afterFailures: failures, withinMilliseconds: limit, longestBackoff: shortBackoff)
-  }.composed(oneIn: 3)
+  }
 
   /// Later retries are spread out too, although their backoff no longer grows.
   private static func failUntilLongestBackoff(_ clients: ProxyClients) throws {
@@ -140,11 +153,11 @@ extension Stage {
   private static let budget = Scenario(
     "4B.budget", "a service behind two proxies goes down and recovers", points: 3,
     bound: "at most \(ProxyBounds.attemptsPercent) attempts per 100 calls, through both proxies",
-    program: "proxy",
-    clusterSizes: [2], recovers: false
+    seeds: 48, program: "proxy", clusterSizes: [2], recovers: false
   ) { trial in
-    let clients = ProxyClients(trial, ProxySettings(), testing: ProxyClients.back)
-    if !trial.isComposed { clients.settingsByProxy[ProxyClients.front]?.attemptMilliseconds = 5_000 }
+    let proxy = Swarm(trial).shape("modelled-proxy", nil, or: ProxyClients.back)
+    let clients = ProxyClients(trial, ProxySettings(), modelling: proxy)
+    if proxy == nil { clients.settingsByProxy[ProxyClients.front]?.attemptMilliseconds = 5_000 }
     return clients
   } script: { trial, clients in
     let outage = trial.choices.element(of: [Manner.Outcome.fails, .isSilent, .isBusy])
@@ -177,7 +190,7 @@ extension Stage {
       try clients.settle(milliseconds: 2_000)
       try clients.checker.requireAnswersAfterRecovery(to: names)
     }
-  }.reaching("the retry budget runs out during an outage").composed(oneIn: 8)
+  }.reaching("the retry budget runs out during an outage")
 
   private static let bulkhead = Scenario(
     "4B.bulkhead", "one service hangs while the other stays fast", points: 3,
@@ -186,7 +199,10 @@ extension Stage {
       calls queued
       """,
     program: "proxy", clusterSizes: [2],
-    workload: { ProxyClients($0, ProxySettings(attemptMilliseconds: 1_000)) }
+    workload: {
+      ProxyClients(
+        $0, ProxySettings(attemptMilliseconds: 1_000), modelling: ProxyClients.drawModelledProxy($0))
+    }
   ) { trial, clients in
     let direct = clients.directRoute
     for _ in 0..<6 {
@@ -216,23 +232,25 @@ extension Stage {
       }
       try clients.settle(milliseconds: 3_000)
     }
-  }.reaching("a call arrives while the other service's bulkhead is full").composed()
+  }.reaching("a call arrives while the other service's bulkhead is full")
 
   private static let chaos = Scenario(
     "4B.chaos", "all faults combined, with lost and delayed messages", points: 1,
-    bound: "every permit is released by the end of the run", seeds: 150, program: "proxy", clusterSizes: [2]
+    bound: "every permit is released by the end of the run", seeds: 192, program: "proxy", clusterSizes: [2],
+    fullSeeds: FullSeeds(lastingFaultsOneIn: 2)
   ) { trial in
-    if trial.isComposed { return ProxyClients(trial, ProxySettings(Swarm(trial))) }
+    if let proxy = ProxyClients.drawModelledProxy(trial) {
+      return ProxyClients(trial, ProxySettings(Swarm(trial)), modelling: proxy)
+    }
     var settings = ProxySettings(
       attemptMilliseconds: trial.choices.next(in: 50...600),
       backoffMilliseconds: trial.choices.next(in: 10...300),
       retryReserve: trial.choices.next(in: 0...20), retryPercent: trial.choices.next(in: 0...50))
     settings.permits = trial.choices.next(in: 1...8)
     settings.places = trial.choices.next(in: 0...8)
-    let clients = ProxyClients(trial, settings)
-    return clients
+    return ProxyClients(trial, settings, modelling: nil)
   } script: { trial, clients in
-    if trial.isComposed { return }
+    try trial.handOverIfPlanned()
     clients.checker.areLinksOrdinary = false
     let swarm = Swarm(trial)
     let kinds = swarm.subset(
@@ -260,5 +278,5 @@ extension Stage {
       try ask(andWait: nil)
     }
     nemesis.end()
-  }.extended().composed(oneIn: 2)
+  }
 }

@@ -13,14 +13,14 @@ extension Stage {
 
   private static let page = Scenario(
     "4C.page", "all services are healthy, with varying latency", points: 2,
-    bound: "a page takes no longer than its slowest part", program: "gateway", clusterSizes: [1],
-    recovers: false,
+    bound: "a page takes no longer than its slowest part", seeds: 16, program: "gateway", clusterSizes: [1],
+    fullSeeds: FullSeeds(handsOver: false), recovers: false,
     workload: { GatewayClients($0) }
   ) { trial, clients in
-    trial.cancelHandOver()
-    let (rounds, maxBurst) = Swarm(trial).shape("burst", (40, 3), or: (4, 70))
+    let maxBurst = Swarm(trial).shape("burst", 3, in: 1...300)
+    let (rounds, bursts) = (min(40, max(2, 120 / maxBurst)), max(1, maxBurst - 2)...maxBurst)
     for _ in 0..<rounds {
-      let users = (0..<trial.choices.next(in: 1...maxBurst)).map { _ in trial.choices.next(in: 1...9) }
+      let users = (0..<trial.choices.next(in: bursts)).map { _ in trial.choices.next(in: 1...9) }
       let times = PagePart.allCases.map { _ in trial.choices.next(in: 1...GatewayBounds.wellMilliseconds) }
       try trial.always {
         for (part, time) in zip(PagePart.allCases, times) {
@@ -35,16 +35,16 @@ extension Stage {
         try clients.checker.requireParallelFetches(for: requests, serviceMilliseconds: times)
       }
     }
-  }.composed()
+  }
 
   private static let other = Scenario(
     "4C.other", "one instance of each service is down, slow or faulty",
     points: 3,
-    bound: "at least \(GatewayBounds.freshPercent)% of sections are fresh", program: "gateway",
-    clusterSizes: [1], recovers: false,
+    bound: "at least \(GatewayBounds.freshPercent)% of sections are fresh", seeds: 48, program: "gateway",
+    clusterSizes: [1], fullSeeds: FullSeeds(handsOver: false, lastingFaultsOneIn: 2), recovers: false,
     workload: { GatewayClients($0) }
   ) { trial, clients in
-    trial.cancelHandOver()
+    if Swarm(trial).shapeHas("burst-of-failures") { try trial.always { try failBurst(clients) } }
     var sections: [(section: Section, part: PagePart, faulty: Int)] = []
     // A failure that comes late meets the hedged request in flight.
     let troubles = Swarm(trial).shape(
@@ -72,22 +72,46 @@ extension Stage {
       for told in requests.compactMap(clients.checker.page) {
         for (part, sick) in zip(PagePart.allCases, sick) { sections.append((told.page[part], part, sick)) }
       }
-      try trial.always {
-        try clients.healInstances()
-        // Whoever was left alone is asked again.
-        try trial.advance(milliseconds: GatewayBounds.restMilliseconds)
-        for user in 0..<20 {
-          clients.ask(for: user % 9 + 1)
-          try trial.advance(milliseconds: 100)
-        }
-        try clients.settle()
-      }
+      try trial.always { try closeBreakers(clients) }
     }
     try clients.checker.requireFailover(sections)
-    try clients.endureFaults()
-    if trial.isComposed { return try clients.requireEveryInstanceUsed() }
-    if trial.isExtended { try trial.always { try requireCompletePage(clients) } }
-  }.reaching("the gateway calls a faulty instance").extended(oneIn: 5).composed()
+    try clients.endureFaults(expendable: GatewayClients.instances)
+    if trial.hasLastingFaults { try trial.always { try requireCompletePage(clients) } }
+    if trial.lostNodes.isEmpty { try clients.requireEveryInstanceUsed() }
+  }.reaching("the gateway calls a faulty instance")
+
+  /// Makes all instances healthy, and lets the gateway probe those that it has skipped.
+  private static func closeBreakers(_ clients: GatewayClients) throws {
+    try clients.healInstances()
+    try clients.trial.advance(milliseconds: GatewayBounds.restMilliseconds)
+    for user in 0..<20 {
+      clients.ask(for: user % 9 + 1)
+      try clients.trial.advance(milliseconds: 100)
+    }
+    try clients.settle()
+  }
+
+  /// One instance fails a burst of pages before its twin can answer any. That opens a breaker which both share.
+  ///
+  /// It must start with closed breakers, because a correct half-open breaker rejects a burst too.
+  private static func failBurst(_ clients: GatewayClients) throws {
+    let trial = clients.trial
+    let part = trial.choices.element(of: PagePart.allCases)
+    let faulty = trial.choices.element(of: part.instances).number
+    clients.setMood(of: part.instances.map(\.number), InstanceMood(takesMilliseconds: 35...40))
+    clients.setMood(of: [faulty], InstanceMood(.fails, takesMilliseconds: 1...1))
+    try trial.advance(milliseconds: 1)
+    for user in 1...8 { clients.ask(for: user) }
+    let requests = try (1...6).map { user in
+      try trial.advance(milliseconds: 80)
+      return clients.ask(for: user)
+    }
+    try clients.settle()
+    let sections = requests.compactMap(clients.checker.page).map { ($0.page[part], part, faulty) }
+    // The burst may have used up a retry budget, so one fresh section is enough.
+    try clients.checker.requireFailover(sections, freshPercent: 1)
+    try closeBreakers(clients)
+  }
 
   /// Each of these users asks only once, so the cache cannot complete their pages.
   private static func requireCompletePage(_ clients: GatewayClients) throws {
@@ -111,11 +135,14 @@ extension Stage {
       show the latest piece, marked as cached; fresh again \
       \(lateTimeoutMilliseconds + GatewayBounds.restMilliseconds) ms after recovery
       """,
-    program: "gateway", clusterSizes: [1], recovers: false,
+    seeds: 48, program: "gateway", clusterSizes: [1], fullSeeds: FullSeeds(lastingFaultsOneIn: 4),
+    recovers: false,
     workload: { GatewayClients($0) }
   ) { trial, clients in
-    if trial.isComposed { clients.checker.checkCacheOnEveryPage() }
-    for _ in 0..<5 {
+    clients.checker.checkCacheOnEveryPage()
+    let hasLongOutage = Swarm(trial).shapeHas("long-outage", oneIn: 4)
+    if hasLongOutage { trial.cancelHandOver() }
+    for round in 0..<5 {
       // What is known of some users, and not of others.
       for _ in 0..<6 {
         let user = trial.choices.next(in: 1...6)
@@ -135,12 +162,13 @@ extension Stage {
         try trial.advance(milliseconds: 1)
       }
       let isLong = trial.choices.chance(partsPerMillion: 200_000)
-      // Enough failed probes for an open period that grows to exceed its limit.
-      for _ in 0..<(trial.isExtended && isLong ? 60 : 0) {
-        clients.ask(for: 10)
-        try trial.advance(milliseconds: GatewayBounds.restMilliseconds)
+      if hasLongOutage, round == 0 {
+        // Enough failed probes for an open period that grows to exceed its limit.
+        for _ in 0..<trial.choices.next(in: 60...150) {
+          clients.ask(for: 10)
+          try trial.advance(milliseconds: GatewayBounds.restMilliseconds)
+        }
       }
-      if trial.isExtended { try clients.settle() }
       for _ in 0..<12 {
         let (user, rest) = (
           trial.choices.next(in: 1...9), trial.choices.next(in: 0...(isLong ? 15_000 : 400))
@@ -178,7 +206,7 @@ extension Stage {
       }
     }
     try trial.always { try requireFewRequestsDuringOutage(clients) }
-  }.reaching("a page shows a cached piece while its service is down").extended(oneIn: 8).composed(oneIn: 2)
+  }.reaching("a page shows a cached piece while its service is down")
 
   /// A gateway without circuit breakers asks both failing instances for every page.
   private static func requireFewRequestsDuringOutage(_ clients: GatewayClients) throws {
@@ -204,8 +232,10 @@ extension Stage {
 
   private static let promise = Scenario(
     "4C.promise", "a chaos monkey injects random faults into the instances", points: 10,
-    bound: "scored in the bands below, over all seeds together", program: "gateway", clusterSizes: [1],
-    isShrunk: false, pool: GatewayPromise.pool, recovers: false, workload: { GatewayClients($0) },
+    bound: "scored in the bands below, over all seeds together", seeds: 56, program: "gateway",
+    clusterSizes: [1],
+    isShrunk: false, pool: GatewayPromise.pool, fullSeeds: nil, recovers: false,
+    workload: { GatewayClients($0) },
     script: { _, clients in
       var promise = GatewayPromise(clients)
       try promise.run()

@@ -16,7 +16,7 @@ extension Stage {
     program: "experiments",
     clusterSizes: [1], isShrunk: false,
     pool: pool(requirement: .knownBugsExposed, practiceJudge, [(2, 1, 0), (2, 2, 0), (1, 3, 0)]),
-    recovers: false, workload: { ExperimentClient($0) }
+    fullSeeds: nil, recovers: false, workload: { ExperimentClient($0) }
   ) { _, client in try practiceJudge.run(client) }
 
   private static let hidden = Scenario(
@@ -27,7 +27,7 @@ extension Stage {
     pool: pool(
       requirement: .hiddenBugsExposed, hiddenJudge,
       [(2, 2, 2), (2, 4, 2), (2, 7, 1), (2, 10, 1), (6, 13, 0), (6, 16, 0)]),
-    recovers: false, workload: { ExperimentClient($0) }
+    fullSeeds: nil, recovers: false, workload: { ExperimentClient($0) }
   ) { _, client in try hiddenJudge.run(client) }
 
   private static let practiceJudge = ExperimentJudge(

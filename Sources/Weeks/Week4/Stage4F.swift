@@ -20,7 +20,7 @@ extension Stage {
       detect a crash within \(Double(HealingBounds.detectionMilliseconds) / 1_000) s, with at most \
       \(HealingBounds.falseSuspicions) false suspicions per minute
       """,
-    seeds: 20, program: "supervisor", clusterSizes: [1], isShrunk: false, recovers: false,
+    seeds: 16, program: "supervisor", clusterSizes: [1], isShrunk: false, fullSeeds: nil, recovers: false,
     workload: { HealingClients($0) },
     script: { trial, clients in
       clients.testsFailover = false
@@ -38,26 +38,27 @@ extension Stage {
     "4F.again", "an instance crashes, restarts and crashes again", points: 1,
     bound:
       "detect each crash and each restart within \(Double(HealingBounds.detectionMilliseconds) / 1_000) s",
-    seeds: 30,
-    program: "supervisor", clusterSizes: [1], recovers: false,
+    seeds: 32, program: "supervisor", clusterSizes: [1], fullSeeds: FullSeeds(handsOver: false),
+    recovers: false,
     workload: { HealingClients($0) }
   ) { trial, clients in
-    trial.cancelHandOver()
+    let swarm = Swarm(trial)
     clients.testsFailover = false
     try trial.advance(milliseconds: trial.choices.next(in: 4_000...8_000))
     let node = trial.choices.element(of: HealingClients.instances)
-    if trial.isComposed { try interruptAndRelearn(node, clients) }
-    if trial.isExtended { try crashRepeatedly(node, clients) }
+    if swarm.shapeHas("interruption") { try interruptAndRelearn(node, clients) }
+    if swarm.shapeHas("repeated-crashes") { try crashRepeatedly(node, clients) }
     for _ in 0..<2 {
-      if trial.isComposed { trial.jumpWallClock(of: HealingClients.supervisor) }
+      if swarm.shapeHas("clock-jumps") { trial.jumpWallClock(of: HealingClients.supervisor) }
       try clients.crash(node, suspectedWithinMilliseconds: HealingBounds.detectionMilliseconds)
-      try trial.advance(milliseconds: trial.choices.next(in: 15_000...25_000))
+      let downtime = swarm.shape("downtime", trial.choices.next(in: 15_000...25_000), in: 1...300_000)
+      try trial.advance(milliseconds: downtime)
       trial.boot(node)
       try trial.pass(milliseconds: HealingBounds.detectionMilliseconds)
       try clients.checker.requireTrust(in: node)
       try trial.advance(milliseconds: trial.choices.next(in: 0...2_000))
     }
-  }.extended().composed()
+  }
 
   /// Restarts the supervisor or pauses an instance. Two minutes later, the detector must be as quick and accurate as before.
   private static func interruptAndRelearn(_ node: Int, _ clients: HealingClients) throws {
@@ -92,19 +93,30 @@ extension Stage {
     }
   }
 
+  /// What a run of 4F.failover adds to the crashes of the primary.
+  private enum FailoverScript {
+    case plain, secondFaults, lostPrimary
+
+    init(_ trial: Trial) {
+      self = Swarm(trial).shape("failover-script", .plain, or: .secondFaults, .secondFaults, .lostPrimary)
+    }
+  }
+
   private static let failover = Scenario(
     "4F.failover", "the primary crashes and another instance takes over", points: 2, bound: failoverBound,
-    seeds: 50, program: "supervisor", clusterSizes: [1], recovers: false,
-    workload: { HealingClients($0, startsUnevenly: $0.isComposed) }
+    program: "supervisor", clusterSizes: [1], fullSeeds: FullSeeds(lastingFaultsOneIn: 4),
+    recovers: false, workload: { HealingClients($0, startsUnevenly: FailoverScript($0) == .secondFaults) }
   ) { trial, clients in
-    if trial.isComposed {
-      for _ in 0..<3 { try clients.failOver() }
-      return
+    let script = FailoverScript(trial)
+    if script == .secondFaults {
+      let faults = trial.choices.shuffled(HealingClients.SecondFault.allCases).prefix(3)
+      return try trial.withoutHandOver { for fault in faults { try clients.failOver(with: fault) } }
     }
+    if script == .lostPrimary { trial.cancelHandOver() }
     try clients.awaitPrimary()
     for _ in 0..<2 {
       guard let primary = clients.leaders.last else { continue }
-      if trial.isExtended, trial.lostNodes.isEmpty {
+      if script == .lostPrimary, trial.lostNodes.isEmpty {
         trial.crashForever(primary)
       } else {
         trial.crash(primary)
@@ -115,11 +127,11 @@ extension Stage {
       try trial.advance(milliseconds: trial.choices.next(in: 1_000...3_000))
     }
     try clients.settle()
-  }.extended().composed(oneIn: 2)
+  }
 
   private static let still = Scenario(
     "4F.still", "a paused or partitioned primary returns after failover", points: 2,
-    bound: failoverBound, program: "supervisor", clusterSizes: [1], recovers: false,
+    bound: failoverBound, seeds: 96, program: "supervisor", clusterSizes: [1], recovers: false,
     workload: { HealingClients($0) }
   ) { trial, clients in
     try clients.awaitPrimary()
@@ -142,7 +154,7 @@ extension Stage {
     trial.heal()
     try clients.work(milliseconds: trial.choices.next(in: 200...1_000))
     try clients.settle()
-  }.reaching("an old primary returns while its successor is the primary").composed(oneIn: 3)
+  }.reaching("an old primary returns while its successor is the primary")
 
   private static let upgrade = Scenario(
     "4F.upgrade", "a rolling upgrade of all instances under client load", points: 2,
@@ -154,27 +166,29 @@ extension Stage {
     program: "supervisor", clusterSizes: [1], recovers: false,
     workload: { HealingClients($0) }
   ) { trial, clients in
+    let swarm = Swarm(trial)
+    let hasFailovers = swarm.shapeHas("failovers")
+    if hasFailovers { trial.cancelHandOver() }
     clients.testsUpgrades = true
     try clients.awaitPrimary()
     clients.planUpgrades()
-    let swarm = Swarm(trial)
     clients.newcomers = swarm.shape("script-newcomers", clients.newcomers, or: 0, 1)
-    try clients.upgrade(to: swarm.shape("first-version", 2, or: 5))
+    try clients.upgrade(to: swarm.shape("first-version", 2, in: 2...1_000))
     try clients.work(milliseconds: swarm.shape("pause", 500, or: 0))
     try clients.upgrade(to: clients.checker.version + 1)
     try clients.settle()
-    if trial.isComposed { try clients.failOverAroundUpgrade() }
-  }.reaching("a primary steps down with requests in flight").composed()
+    if hasFailovers { try clients.failOverAroundUpgrade() }
+  }.reaching("a primary steps down with requests in flight")
 
   private static let chaos = Scenario(
     "4F.chaos", "supervisor and instances crash, and messages are lost", points: 3,
-    bound: "recover fully within \(HealingBounds.upgradeSeconds) s after the last fault", seeds: 50,
-    program: "supervisor", clusterSizes: [1], recovers: false,
+    bound: "recover fully within \(HealingBounds.upgradeSeconds) s after the last fault",
+    program: "supervisor", clusterSizes: [1], fullSeeds: FullSeeds(lastingFaultsOneIn: 2), recovers: false,
     workload: { HealingClients($0) }
   ) { trial, clients in
     clients.testsUpgrades = true
     clients.testsSharedHosts = true
-    if trial.isComposed { return try clients.awaitPrimary() }
+    if Swarm(trial).shapeHas("faults-during-upgrade") { return try clients.awaitPrimary() }
     for phase in 0..<2 {
       try clients.endureFaults(Swarm(trial, phase: phase), rounds: 5)
       try trial.endFaults()
@@ -194,7 +208,7 @@ extension Stage {
         trial.choices.element(of: HealingClients.instances),
         suspectedWithinMilliseconds: HealingBounds.slowDetectionSeconds * 1_000)
     }
-  }.extended(oneIn: 3).composed(oneIn: 2)
+  }
 
   private static let failoverBound: Text =
     "every client gets a number within \(HealingBounds.failoverMilliseconds / 1_000) s"

@@ -90,6 +90,25 @@ extension BankChecker {
         \(reader.name) read \(account) without that note.
         """, accounts: [account], entries: [writer, reader])
     }
+    let writers = Dictionary(appends.values.joined().map { ($0.note, $0.entry) }) { first, _ in first }
+    for (account, notes, _) in reads { try requireOrder(of: notes, in: account, writers: writers) }
+  }
+
+  /// A note must not come before one whose append had its reply before its own began.
+  private func requireOrder(of notes: [Int], in account: AccountID, writers: [Int: BankEntry]) throws {
+    var latest: (note: Int, writer: BankEntry)?
+    for note in notes {
+      guard let writer = writers[note] else { continue }
+      if let latest, writer.return ?? .max < latest.writer.call {
+        throw violation(
+          .readsSeeAcknowledgedWrites,
+          """
+          \(writer.name) appended note \(note) to \(account) and had its reply before \(latest.writer.name) began to \
+          append note \(latest.note), but a read shows these notes in the opposite order.
+          """, accounts: [account], entries: [writer, latest.writer])
+      }
+      if writer.call > latest?.writer.call ?? .min { latest = (note, writer) }
+    }
   }
 
   /// What transactions have read and added is as the level promises.

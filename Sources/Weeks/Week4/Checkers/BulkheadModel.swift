@@ -43,7 +43,7 @@ final class BulkheadModel {
     var (queued, hasOverdueRetry) = ([ProxyModel.Call](), false)
     for state in calls {
       if let failure = state.failure(at: time) {
-        if mayBeFull { failure.attempt.mayLackPlace = true }
+        if mayBeFull, !failure.attempt.hasMissedRetry { failure.attempt.mayLackPlace = true }
         if time > failure.retryDueAt { hasOverdueRetry = true }
       }
       let end = min(time, state.lastUsefulTime)

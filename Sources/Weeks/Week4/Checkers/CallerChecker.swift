@@ -36,6 +36,10 @@ final class CallerChecker: RunChecker {
   var repeatedQuestions: Set<String> = []
   /// The call that the current handler has rejected.
   private var justRejected: String?
+  /// The question that each response on an unreliable link is for.
+  private var responses: [LinkMessage: String] = [:]
+  /// The question that the current handler of a service is about to respond to.
+  private var justEnded: String?
   /// The request for other settings, and these.
   var change: (request: Int, settings: BreakerSettings)?
 
@@ -78,6 +82,7 @@ final class CallerChecker: RunChecker {
     if event.endsHandler {
       try requireDecision(at: time)
       justRejected = nil
+      justEnded = nil
     }
     try requireEndings(at: time)
     let isCaller = event.node == CallerClients.caller
@@ -86,6 +91,10 @@ final class CallerChecker: RunChecker {
     case .requested(let request) where coming[request] != nil: undecided = request
     case .sent(let message, _) where CallerClients.services.contains(message.to):
       try noteAsk(of: message.to - 1, at: time)
+    case .sent(let message, _) where !areLinksOrdinary: responses[message.id] = justEnded
+    case .received(let message) where isCaller:
+      guard let question = responses[message.id], !repeatedQuestions.contains(question) else { return }
+      expectReplies(to: question, by: time)
     case .replied(let request, let body) where isCaller:
       try noteReply(CallerReply(wireBytes: body), to: request, at: time)
     case .output(let body) where !isCaller: try note(ServiceNews(wireBytes: body), of: event.node, at: time)
@@ -148,14 +157,19 @@ final class CallerChecker: RunChecker {
     case .passed: return
     case .ended(let question, let outcome):
       endings[question] = endings[question] ?? outcome
+      justEnded = question
       guard areLinksOrdinary, outcome != .isSilent else { return }
       // Calls with the same question are sent together, so they reach the service at most one message delay apart.
       let delay =
         repeatedQuestions.contains(question)
         ? 2 * CallerClients.delayMicroseconds : CallerClients.delayMicroseconds
-      for (request, call) in calls where call.question == question {
-        calls[request]?.dueAt = min(call.dueAt, time + delay)
-      }
+      expectReplies(to: question, by: time + delay)
+    }
+  }
+
+  private func expectReplies(to question: String, by time: Int) {
+    for (request, call) in calls where call.question == question {
+      calls[request]?.dueAt = min(call.dueAt, time)
     }
   }
 

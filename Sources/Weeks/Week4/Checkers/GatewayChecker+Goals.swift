@@ -56,10 +56,13 @@ extension GatewayChecker {
       """, about: part.instances.map { Subject(.member, $0) })
   }
 
-  func requireProbes(of part: PagePart, since start: Int) throws {
+  /// Each failing instance must be called again after its open period.
+  ///
+  /// - Parameter timeout: How long the gateway may take to notice a failure.
+  func requireProbes(of part: PagePart, since start: Int, timeoutMilliseconds timeout: Int) throws {
     for instance in part.instances {
       let gap = trial.nowMilliseconds - max(start, lastAskedMicroseconds[instance.number, default: 0] / 1_000)
-      guard gap > Self.maxProbeGapMilliseconds else { continue }
+      guard gap > timeout + Self.maxProbeGapMilliseconds else { continue }
       throw violation(
         .recoveredInstanceUsed.headed("A skipped instance is tried again in time"),
         """
@@ -88,9 +91,12 @@ extension GatewayChecker {
   }
 
   /// Nearly all sections must be fresh, if one instance of each service was healthy.
-  func requireFailover(_ sections: [(section: Section, part: PagePart, faulty: Int)]) throws {
+  func requireFailover(
+    _ sections: [(section: Section, part: PagePart, faulty: Int)],
+    freshPercent: Int = GatewayBounds.freshPercent
+  ) throws {
     let fresh = sections.count(where: \.section.isFresh)
-    guard fresh * 100 < sections.count * GatewayBounds.freshPercent,
+    guard fresh * 100 < sections.count * freshPercent,
       let (section, part, faulty) = sections.first(where: { !$0.section.isFresh })
     else { return }
     let healthyInstances = part.instances.filter { $0.number != faulty }

@@ -30,7 +30,7 @@ final class GatewayChecker: RunChecker {
   /// What clients have asked for, by request.
   private var asked: [Int: (name: String, user: String, at: Int)] = [:]
   private var askCounts: [Int: Int] = [:]
-  /// In composed seeds, the intact text of each message that has one. A faulty link may delay it for seconds.
+  /// The intact text of each message that has one. A faulty link may delay it for seconds.
   private var sentTexts: [LinkMessage: String] = [:]
   /// The text that the current handler is about to send.
   private var pendingText: String?
@@ -78,7 +78,7 @@ final class GatewayChecker: RunChecker {
     case .sent(let message, _) where message.to != GatewayClients.gateway:
       askCounts[message.to, default: 0] += 1
       lastAskedMicroseconds[message.to] = time
-    case .sent(let message, _) where trial.isComposed: sentTexts[message.id] = pendingText
+    case .sent(let message, _): sentTexts[message.id] = pendingText
     case .received(let message):
       if let text = sentTexts[message.id] { rules.received(text, at: time) }
     default: return

@@ -107,8 +107,7 @@ public struct GatewayRules: Sendable {
       case .kept(let text):
         let answer = try answer(text, part, request)
         // A gateway may look at its cache at any time while the page is pending.
-        let receivedAt = answer.receivedAt ?? answer.at
-        guard request.at - receivedAt <= oldest + margin else {
+        guard request.at - answer.at <= oldest + margin else {
           throw broken(
             .cachedDataExpires,
             """
@@ -116,7 +115,9 @@ public struct GatewayRules: Sendable {
             the maximum age is \(milliseconds(oldest)): \"\(text)\".
             """, request, piece: text)
         }
-        guard let newer = request.cached[part], receivedAt < newer.askedAt else { continue }
+        guard let newer = request.cached[part], answer.receivedAt ?? answer.at < newer.askedAt else {
+          continue
+        }
         throw broken(
           .cacheHoldsNewest,
           """

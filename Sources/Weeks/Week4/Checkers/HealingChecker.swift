@@ -85,11 +85,6 @@ final class HealingChecker: ReplyChecker {
   /// A client asks another instance instead. `requireNoWait` limits its whole wait.
   func check(overdue attempt: Attempt<NumberOrder>) {}
 
-  /// A shared epoch is wrong even if no number has been issued twice yet.
-  func requireDistinctEpochs() throws {
-    if let violation = epochs.violation { throw blamingSupervisor(violation) }
-  }
-
   /// No client may have waited for longer than a limit, counted from `start` at the earliest.
   func requireNoWait(ofMilliseconds limit: Int, since start: Int) throws {
     guard let order = pool.openOperations.first?.details,
@@ -131,7 +126,8 @@ final class HealingChecker: ReplyChecker {
     if isPlanned, status.epoch == 0, status.open > 0 { trial.reachSituation() }
     versions.record(status.version, of: node)
     if status.epoch > 0 { epochs.add(node, in: status.epoch, at: time) }
-    if trial.handOver != nil { try requireDistinctEpochs() }
+    // A shared epoch is wrong even if no number has been issued twice yet.
+    if let violation = epochs.violation { throw blamingSupervisor(violation) }
     guard status.version == 0 else {
       if upgrading.remove(node) != nil { suspicions.rose(node, at: time) }
       return []

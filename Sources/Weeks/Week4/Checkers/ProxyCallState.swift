@@ -6,9 +6,9 @@ final class ProxyCallState {
     let sentAt: Int
     let timeoutAt: Int
     var response: (kind: ProxyModel.Response, at: Int)?
-    /// Whether the budget may have been empty at some time after it failed.
+    /// Whether the budget may have been empty between its failure and the last moment for its retry.
     var mayLackBudget: Bool = false
-    /// Whether the queue may have been full at some time after it failed.
+    /// Whether the queue may have been full in that time.
     var mayLackPlace: Bool = false
     /// Whether a permit was free after its longest possible backoff.
     var hasMissedRetry: Bool = false

@@ -98,12 +98,15 @@ package final class ProxyModel {
   private func pass(to time: Int) throws(Violation) {
     var unpaid: [ProxyCallState.Attempt] = []
     for (_, bulkhead) in bulkheads {
-      try bulkhead.pass(from: lastEventAt, to: time)
       for state in bulkhead.calls {
         if let failure = state.failure(at: time), failure.isPossiblySafe { unpaid.append(failure.attempt) }
       }
     }
-    if !budget.covers(retries: unpaid.count) { for attempt in unpaid { attempt.mayLackBudget = true } }
+    if !budget.covers(retries: unpaid.count) {
+      // A budget that runs out after a retry was missed does not excuse that.
+      for attempt in unpaid where !attempt.hasMissedRetry { attempt.mayLackBudget = true }
+    }
+    for (_, bulkhead) in bulkheads { try bulkhead.pass(from: lastEventAt, to: time) }
     lastEventAt = time
     // A response to another proxy cannot be identified if it arrives after that proxy's deadline.
     for (_, bulkhead) in bulkheads {

@@ -6,8 +6,8 @@ import Workloads
 /// Checks that transactions are distributed. A bank on one node gives its clients the same replies.
 extension BankClients {
   /// Numbers that no client of the workload has.
-  private static let writer: Int = 90
-  private static let reader: Int = 91
+  private static let writer: Int = 990
+  private static let reader: Int = 991
 
   /// Requires an account's home to store its changes, and to take part in them. It ends the run, with requests in flight.
   func requireHomeToTakePart() throws {

@@ -30,12 +30,10 @@ extension BankClients {
     try settle()
     try trial.advance(milliseconds: 1_000)
     try readBack()
-    if checker.isCalm || !trial.isComposed {
-      for node in trial.nodes { trial.crash(node) }
-      try trial.endCrashes()
-      try trial.advance(milliseconds: 1_000)
-      try readBack()
-    }
+    for node in trial.nodes { trial.crash(node) }
+    try trial.endCrashes()
+    try trial.advance(milliseconds: 1_000)
+    try readBack()
     try checker.checkHistory(hasDistinctNotes: !habits.repeatsNotes)
   }
 
@@ -50,8 +48,8 @@ extension BankClients {
   /// Without faults, the restart in `requireGoals` is enough to check durability.
   func audit() throws {
     if !checker.isCalm { try requireDurableWrites() }
-    // 4D.long has only 20 seeds.
-    if Swarm(trial).samples("home", oneIn: checker.isCalm ? 5 : 3) { try requireHomeToTakePart() }
+    guard let homeCheckPeriod, Swarm(trial).samples("home", oneIn: homeCheckPeriod) else { return }
+    try requireHomeToTakePart()
   }
 
   /// Writes to every account and through every node, and restarts all nodes right after the last reply. Then each of these

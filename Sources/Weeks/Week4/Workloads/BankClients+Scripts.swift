@@ -4,6 +4,9 @@ import Workloads
 
 /// Situations that the scenarios bring about.
 extension BankClients {
+  /// A node's part in a transaction.
+  enum Role { case coordinator, participant }
+
   /// One client asks for something while no other does.
   func askAlone() throws {
     let number = trial.choices.next(in: 0...pool.clients.count - 1)
@@ -66,11 +69,33 @@ extension BankClients {
     try trial.advance(milliseconds: 100)
   }
 
+  /// A client retries a write as late as it may, after 300 other clients have written through its node. The bank must be idle.
+  func retryAfterCrowd() throws {
+    let node = trial.choices.next(in: trial.nodes)
+    lastNote += 1
+    _ = try serve(.transaction([.append(lastNote, to: trial.choices.element(of: AccountID.all))]), at: node)
+    let retryAt = trial.nowMilliseconds + Self.maxRetryMilliseconds
+    // A slow bank gets fewer clients, so that the retry is still in time.
+    for round in 0..<60 where trial.nowMilliseconds + BankBounds.answerMilliseconds < retryAt {
+      for home in trial.nodes {
+        let pair = AccountID.all.filter { $0.home.number == home }
+        addOneTimeClients(1)
+        ask(
+          .transfer(cents: 1, from: pair[round % 2], to: pair[1 - round % 2]), node,
+          by: pool.clients.count - 1)
+      }
+      try settle()
+    }
+    try trial.advance(milliseconds: max(0, retryAt - 1 - trial.nowMilliseconds))
+    retryLatestWrite(of: 0)
+    try settle()
+  }
+
   /// Crashes the coordinator or a participant of a transfer when the coordinator writes or replies. The bank must be idle.
-  func interruptTransfer() throws {
+  func interruptTransfer(at role: Role) throws {
     let nodes = trial.choices.shuffled(Array(trial.nodes))
     let accounts = nodes[1...2].compactMap { node in AccountID.all.first { $0.home.number == node } }
-    let (coordinator, victim) = (nodes[0], nodes[trial.choices.next(in: 0...1)])
+    let (coordinator, victim) = (nodes[0], role == .coordinator ? nodes[0] : nodes[1])
     let event = trial.choices.element(of: [Watch.Event.persisted, .replied])
     let occurrence = event == .persisted ? trial.choices.next(in: 1...2) : 1
     let watch = trial.watch(Watch(event, on: coordinator, occurrence: occurrence)) { [unowned trial] hit, _ in

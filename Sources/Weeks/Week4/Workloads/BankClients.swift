@@ -13,11 +13,18 @@ final class BankClients: ClientWorkload {
     var choices: RandomStream = RandomStream(seed: 0)
   }
 
+  /// The handout promises that a retry comes at most so long after a lost reply.
+  static let maxRetryMilliseconds: Int = 8_000
+
   let pool: ClientPool<BankEntry>
   let checker: BankChecker
   var habits: BankHabits = BankHabits()
   var lastNote: Int = 0
+  /// One run in so many ends by checking that an account's home takes part. Nil for none.
+  var homeCheckPeriod: Int? = 4
   private var clients: [Client]
+  /// How long after a lost reply a client may retry.
+  private let retryDelays: ClosedRange<Int>
 
   /// - Parameter isCalm: Whether there are no faults, so that each request must be answered in time.
   init(_ trial: Trial, clients: Int = 8, isCalm: Bool = false, level: IsolationLevel = .snapshotIsolation) {
@@ -25,6 +32,7 @@ final class BankClients: ClientWorkload {
       trial, clients: clients, timeoutMilliseconds: isCalm ? BankBounds.answerMilliseconds : nil)
     checker = BankChecker(trial, isCalm: isCalm, level: level)
     self.clients = Array(repeating: Client(), count: clients)
+    retryDelays = 500...Swarm(trial).shape("retry-delay", 3_000, or: Self.maxRetryMilliseconds)
   }
 
   /// Whether a node has crashed with a request unanswered, and is still down.
@@ -48,7 +56,7 @@ final class BankClients: ClientWorkload {
     let wake = pool.clients.filter { pool.operation(of: $0) == nil }.map { pool.restsUntil[$0] }.min() ?? .max
     try trial.idle(untilMilliseconds: wake, withinMilliseconds: end - trial.nowMilliseconds)
     try handleEvents()
-    if trial.isComposed, habits.repeatsPercent > 0 { try retryPendingRequest() }
+    if trial.handOver != nil, habits.repeatsPercent > 0 { try retryPendingRequest() }
   }
 
   func takeTurn(_ client: Int) {
@@ -95,7 +103,7 @@ final class BankClients: ClientWorkload {
     if clients[client].choices.chance(partsPerMillion: 300_000) {
       // Other clients get much done meanwhile.
       entry.repeatsAtMilliseconds =
-        trial.nowMilliseconds + clients[client].choices.next(in: 500...(trial.isComposed ? 8_000 : 3_000))
+        trial.nowMilliseconds + clients[client].choices.next(in: retryDelays)
     } else {
       send(attempt.operation)
     }

@@ -6,9 +6,13 @@ extension CallerClients {
   /// Runs short phases with drawn settings and loads. Calls are in flight whenever the settings change or the caller restarts.
   func continueScript() throws {
     let swarm = Swarm(trial)
-    if swarm.shapeHas("unreliable-links") {
+    if swarm.shapeHas("unreliable-links") || trial.hasLastingFaults {
       checker.areLinksOrdinary = false
       trial.setAllLinks(swarm.link())
+    }
+    if swarm.shapeHas("crowd", oneIn: 8) {
+      load.burst = 300...300
+      try work(rounds: 2)
     }
     for phase in 1...6 {
       load = Load(Swarm(trial, phase: phase), for: settings)
@@ -18,27 +22,33 @@ extension CallerClients {
       if trial.chance(percent: 50) { try beginFailures() }
       if trial.chance(percent: 30) { try restartCaller() }
       try use(trial.chance(percent: 35) ? settings : BreakerSettings(Swarm(trial, phase: phase)))
+      if Swarm(trial, phase: phase).shapeHas("approach-limit", oneIn: 8) { try approachLimit() }
     }
-    if trial.isExtended, !checker.areLinksOrdinary { try endureLastingFaults(swarm) }
+    if trial.hasLastingFaults { try endureLastingFaults(swarm) }
     try work(rounds: 15)
   }
 }
 
 extension BreakerSettings {
+  /// The size of a failure rate's window; nil for the usual one.
+  static func drawWindow(_ swarm: Swarm) -> Int? {
+    swarm.shape("window", nil, or: swarm.shape("small-window", 2, in: 1...20), 3, 7, 12, 33, 101, 300)
+  }
+
   /// Drawn settings. A failure rate is just below or above one that the window can hold, where rounding shows.
   init(_ swarm: Swarm, isShare: Bool? = nil) {
-    let window = swarm.shape("window", swarm.shape("small-window", 10, in: 1...20), or: 3, 7, 12, 33, 65, 100)
+    let window = Self.drawWindow(swarm) ?? 10
     let least = swarm.shape("least", window, in: 1...window)
     let outcomes = swarm.shape("outcomes", window, or: least)
     let rate = swarm.trial.choices.next(in: 1...outcomes) * 100 / outcomes
-    let percent = min(100, rate + swarm.shape("above", 0, or: 1, 1))
+    let percent = min(100, max(1, rate + swarm.shape("above", 0, or: 1, 1)))
     let slow = swarm.shape("slow", 200, in: 100...400)
     self.init(
       limit: isShare ?? swarm.shapeHas("share")
         ? .share(percent: percent, window: window, least: least)
-        : .inARow(swarm.shape("in-a-row", 5, in: 1...12)),
+        : .inARow(swarm.shape("in-a-row", 5, in: 1...70)),
       openMilliseconds: swarm.shape("open", 1_537, or: 45, 260, 999, 12_345, 150_001),
-      probes: swarm.shape("probes", 1, in: 1...5),
+      probes: swarm.shape("probes", 1, in: 1...12),
       timeoutMilliseconds: swarm.shape("timeout", slow, or: slow - 30, 2 * slow + 37, 9 * slow),
       slowMilliseconds: slow)
   }

@@ -100,6 +100,19 @@ final class CallerClients: Workload {
     }
   }
 
+  /// Takes each new breaker to one failure below its limit, and then beyond it. Random outcomes seldom end exactly there.
+  func approachLimit() throws {
+    for service in 0...1 {
+      let outcomes = settings.limit.outcomesAtBoundary(inFullWindow: service == 1)
+      for outcome in outcomes where trial.takesRequest(about: ["service \(service)"]) {
+        try keepClear(of: service)
+        trial.note(operation: "call")
+        call(service, Plan(outcome: outcome, milliseconds: 0))
+        try trial.advance(milliseconds: 2 * Self.delayMicroseconds / 1_000 + 1)
+      }
+    }
+  }
+
   /// Calls both services during a long outage or a slowdown. Afterward, one of them may be down forever.
   func endureLastingFaults(_ swarm: Swarm) throws {
     func callBoth(andWait milliseconds: Int) throws {
@@ -207,5 +220,22 @@ final class CallerClients: Workload {
     return Plan(
       outcome: isFailure ? .fails : kind < load.refusedPercent ? .refuses : .answers,
       milliseconds: milliseconds)
+  }
+}
+
+extension BreakerSettings.Limit {
+  /// Outcomes that come as close to the limit as possible, and then reach it. The breaker rejects the last call.
+  ///
+  /// - Parameter inFullWindow: Whether a failure rate comes close in a full window, or in the minimum sample.
+  fileprivate func outcomesAtBoundary(inFullWindow: Bool) -> [Manner.Outcome] {
+    func failures(_ count: Int) -> [Manner.Outcome] { Array(repeating: .fails, count: count) }
+    switch self {
+    case .inARow(let count): return failures(count - 1) + [.answers] + failures(count + 1)
+    case .share(let percent, let window, let least):
+      let sample = inFullWindow ? window : least
+      let toleratedFailures = (percent * sample - 1) / 100
+      let failuresThatOpen = (percent * window + 99) / 100
+      return Array(repeating: .answers, count: sample - toleratedFailures) + failures(failuresThatOpen + 1)
+    }
   }
 }

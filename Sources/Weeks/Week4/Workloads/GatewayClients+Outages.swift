@@ -7,7 +7,7 @@ import Workloads
 extension GatewayClients {
   /// Caches pages of many users, and requests them again while each instance of some services has a fault of its own.
   func endureOutage(_ swarm: Swarm) throws {
-    let users = swarm.shape("cached-users", 9, or: 9, 9, 30, 120)
+    let users = swarm.shape("cached-users", 9, in: 1...400)
     let burst = max(users / 15, swarm.shape("burst", 1, or: 5))
     func askAll() throws -> [SentRequest] {
       try (1...users).map { user in
@@ -31,23 +31,44 @@ extension GatewayClients {
     try checker.requireIsolation(of: requests, from: Array(down))
   }
 
+  /// Caches pieces that were long on their way, and asks for them as they expire. Their age does not count from their arrival.
+  func expireDelayedPieces() throws {
+    let instances = trial.choices.element(of: PagePart.allCases).instances.map(\.number)
+    let slowLink = LinkProfile(delayMicroseconds: 140_000...140_000)
+    setMood(of: instances, InstanceMood(takesMilliseconds: 1...1))
+    for instance in instances { trial.command(.setLink(from: instance, to: Self.gateway, slowLink)) }
+    try trial.advance(milliseconds: 1)
+    let expiry = trial.nowMilliseconds + GatewayBounds.keptSeconds * 1_000
+    ask(for: 1)
+    try settle()
+    trial.healNetwork()
+    setMood(of: instances, InstanceMood(.fails, takesMilliseconds: 1...1))
+    try trial.advance(milliseconds: max(0, expiry - trial.nowMilliseconds))
+    for _ in 0..<15 {
+      ask(for: 1)
+      try trial.advance(milliseconds: 20)
+    }
+    try settle()
+  }
+
   /// Requests pages steadily while both instances of a service fail. The gateway must skip them, but not for too long.
   func requireSkipsAndProbes(_ swarm: Swarm) throws {
     try trial.always {
-      let outcome = swarm.shape("outage", InstanceMood.Outcome.fails, or: .fails, .damages, .isSilent)
+      let outcome = swarm.shape("outage", InstanceMood.Outcome.fails, or: .damages, .isSilent)
       let part = trial.choices.element(of: PagePart.allCases)
       let instances = part.instances.map(\.number)
       setMood(of: instances, InstanceMood(outcome))
-      let (start, pages) = (trial.nowMilliseconds, 130)
+      let timeout = outcome == .isSilent ? Self.lateTimeoutMilliseconds : 0
+      // Long enough for two open periods, and for the failures before each.
+      let (start, pages) = (trial.nowMilliseconds, 130 + timeout / 20)
       var hasSkipped = false
-      for page in 0..<pages where outcome == .fails || !hasSkipped {
+      for page in 0..<pages {
         let before = checker.asks(to: instances)
         ask(for: page % 9 + 1)
         try trial.advance(milliseconds: 10)
         hasSkipped = hasSkipped || checker.asks(to: instances) == before
         try trial.advance(milliseconds: 40)
-        // Only an error reply shows when the gateway has noticed the failure.
-        if outcome == .fails { try checker.requireProbes(of: part, since: start) }
+        try checker.requireProbes(of: part, since: start, timeoutMilliseconds: timeout)
       }
       try settle()
       if !hasSkipped { throw checker.neverSkipped(part, pages: pages) }

@@ -12,15 +12,23 @@ extension GatewayClients {
   ]
 
   func continueScript() throws {
-    try endureFaults()
+    try endureFaults(expendable: [])
     try requireEveryInstanceUsed()
     try recover()
     let swarm = Swarm(trial)
-    if swarm.shapeHas("breakers") { try requireSkipsAndProbes(swarm) } else { try endureOutage(swarm) }
+    try requireSkipsAndProbes(swarm)
+    try recover()
+    if swarm.shapeHas("delayed-pieces", oneIn: 4) {
+      try expireDelayedPieces()
+    } else {
+      try endureOutage(swarm)
+    }
   }
 
   /// Whatever happens to the instances and the network, every page is on time and shows only what it may.
-  func endureFaults() throws {
+  ///
+  /// - Parameter expendable: The instances of which one may never restart.
+  func endureFaults(expendable: [Int]) throws {
     let swarm = Swarm(trial)
     let (users, instances) = (swarm.setting("users", 9, or: 1), Self.instances)
     let nemesis = Nemesis(swarm, FaultTargets(crashable: [], connected: Array(trial.nodes)))
@@ -31,14 +39,11 @@ extension GatewayClients {
     nemesis.didHeal = { [unowned self] in setMood(of: instances, InstanceMood()) }
     func work(milliseconds: Int) throws {
       for _ in 0..<2 { ask(for: trial.choices.next(in: 1...users)) }
-      if trial.isComposed, trial.chance(percent: 10) { trial.jumpWallClock(of: Self.gateway) }
+      if trial.chance(percent: 10) { trial.jumpWallClock(of: Self.gateway) }
       try trial.advance(milliseconds: milliseconds)
     }
     nemesis.lasting.maxDelayMilliseconds = GatewayBounds.limitMilliseconds
-    // No outage lasts until the cache expires, because a gateway cannot know the exact age of a delayed piece.
-    nemesis.lasting.maxOutageSeconds = 36
-    // A composed seed goes on to test every instance.
-    nemesis.lasting.expendable = trial.isComposed ? [] : instances
+    nemesis.lasting.expendable = expendable
     nemesis.lasting.spreadOverOutages(work)
     try nemesis.run(rounds: 12, milliseconds: 20...300, work: work)
     try settle()

@@ -3,8 +3,14 @@ import Runner
 import WeekSupport
 import Workloads
 
-/// The failovers of composed seeds. None delays a heartbeat, so a detector has no reason to slow down.
+/// Failovers with a second fault. None delays a heartbeat, so a detector has no reason to slow down.
 extension HealingClients {
+  /// What else happens when the primary crashes.
+  enum SecondFault: CaseIterable {
+    case primaryRestarts, standbyCrashes, supervisorRestarts, commandsAreLost, successorRestarts,
+      successorIsDeaf
+  }
+
   /// Starts the cluster. One instance may start only after the first client has its number.
   func startUnevenly() throws {
     let late = Swarm(trial).shapeHas("late-instance") ? trial.choices.element(of: Self.instances) : nil
@@ -14,8 +20,8 @@ extension HealingClients {
     }
   }
 
-  /// Crashes the primary together with a drawn second fault, and requires a number in time.
-  func failOver() throws {
+  /// Crashes the primary together with a second fault, and requires a number in time.
+  func failOver(with fault: SecondFault) throws {
     try trial.always {
       try trial.endCrashes()
       try trial.advance(milliseconds: trial.choices.next(in: 2_500...4_000))
@@ -25,30 +31,38 @@ extension HealingClients {
     try trial.withoutHandOver {
       if trial.chance(percent: 30) { trial.jumpWallClock(of: Self.supervisor) }
       trial.crash(primary)
-      switch trial.choices.next(in: 0...4) {
-      case 0:
+      var watches: [Int] = []
+      switch fault {
+      case .primaryRestarts:
         // It is back before any detector can suspect it, but is no longer the primary.
         try trial.advance(milliseconds: trial.choices.next(in: 1...250))
         trial.boot(primary)
-      case 1: trial.crash(standby)
-      case 2:
+      case .standbyCrashes: trial.crash(standby)
+      case .supervisorRestarts:
         trial.crash(Self.supervisor)
         try trial.advance(milliseconds: trial.choices.next(in: 1...1_500))
         // No program can appoint a primary while its node is down, so shrinking must keep this restart.
         try trial.always { trial.boot(Self.supervisor) }
-      case 3:
+      case .commandsAreLost:
         for instance in Self.instances { trial.command(.cut(from: Self.supervisor, to: instance, true)) }
         try trial.advance(milliseconds: trial.choices.next(in: 500...3_000))
         trial.heal()
-      default:
+      case .successorRestarts:
         // The successor restarts at once, and so forgets its appointment.
         _ = try trial.advance(until: { leaders.contains { $0 != primary } }, withinMilliseconds: 6_000)
         if let successor = leaders.last {
           trial.crash(successor)
           trial.boot(successor)
         }
+      case .successorIsDeaf:
+        // Its heartbeats still arrive, so only the missing confirmation shows that it cannot take over.
+        watches = onNextAppointment(after: primary) { [unowned trial] successor, _ in
+          trial.command(.cut(from: Self.supervisor, to: successor, true))
+        }
       }
       try requireNumber(withinMilliseconds: HealingBounds.failoverMilliseconds)
+      for watch in watches { trial.unwatch(watch) }
+      try trial.always { trial.heal() }
     }
     try work(milliseconds: 200)
   }

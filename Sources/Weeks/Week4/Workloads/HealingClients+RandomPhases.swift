@@ -31,11 +31,9 @@ extension HealingClients {
   func audit() throws {
     guard testsFailover else { return }
     checker.isPlanned = false
-    try checker.requireDistinctEpochs()
     try trial.restartForAudit(Self.restartable)
     try requireNumber(withinMilliseconds: recoveryMilliseconds)
     if checker.version > 1 { try upgrade(to: checker.version) }
-    try checker.requireDistinctEpochs()
     guard testsSharedHosts, Swarm(trial).samples("shared-hosts", oneIn: 8) else { return }
     // A fixed timeout survives every other fault. After a restart, the supervisor has a new learning period.
     for node in Self.restartable { trial.crash(node) }
@@ -51,7 +49,7 @@ extension HealingClients {
     // The provided instances rely on a store that never fails and whose replies do not outlive their restart.
     let nemesis = Nemesis(swarm, FaultTargets(crashable: Self.restartable, connected: Self.restartable))
     nemesis.preferredVictim = { Self.supervisor }
-    if trial.isComposed {
+    if trial.handOver != nil {
       nemesis.preferredVictim = { [unowned self] in trial.chance(percent: 50) ? leaders.last : Self.supervisor
       }
       nemesis.add("pause") { [unowned self] in if $0 != Self.supervisor { trial.command(.pause(node: $0)) } }

@@ -43,20 +43,31 @@ extension HealingClients {
   /// Pauses the instance that the supervisor appoints next. In some runs, the supervisor crashes right then.
   func hinderAppointment(after primary: Int) {
     let crashesSupervisor = trial.choices.chance(partsPerMillion: 500_000)
+    onNextAppointment(after: primary) { [unowned trial] instance, effect in
+      if crashesSupervisor {
+        trial.applyFirst(effect + 1)
+        trial.crash(Self.supervisor)
+      }
+      trial.command(.pause(node: instance))
+    }
+  }
+
+  /// Acts once, when the supervisor appoints another instance. `effect` is the index of that message in its handler.
+  ///
+  /// - Returns: The watches, for a script that must end them.
+  @discardableResult
+  func onNextAppointment(after primary: Int, _ action: @escaping (_ instance: Int, _ effect: Int) -> Void)
+    -> [Int]
+  {
     var isDone = false
-    for instance in Self.instances where instance != primary {
-      let watch = Watch(.sent, on: Self.supervisor, peer: instance, maximumHits: trial.isComposed ? 200 : 1)
-      trial.watch(watch) { [unowned trial] hit, effect in
+    return Self.instances.filter { $0 != primary }.map { instance in
+      trial.watch(Watch(.sent, on: Self.supervisor, peer: instance, maximumHits: 200)) { hit, effect in
         // A supervisor that pings sends other messages first.
         guard !isDone, case .send(_, let kind) = hit.effects[effect ?? 0],
-          !trial.isComposed || TraceMessage.kind(in: kind) == "lead"
+          TraceMessage.kind(in: kind) == "lead"
         else { return }
         isDone = true
-        if crashesSupervisor {
-          trial.applyFirst((effect ?? 0) + 1)
-          trial.crash(Self.supervisor)
-        }
-        trial.command(.pause(node: instance))
+        action(instance, effect ?? 0)
       }
     }
   }

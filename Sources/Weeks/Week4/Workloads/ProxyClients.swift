@@ -23,18 +23,23 @@ final class ProxyClients: Workload {
 
   var invariants: [Invariant] { [Invariant(.everything, checker.see)] }
 
-  /// Creates the clients. In a composed seed, one proxy is checked against the model, and the other only forwards.
+  /// Creates clients for two proxies with the same settings, or for one that is checked against the model.
   ///
-  /// - Parameter proxy: The one that a composed seed checks; nil to draw it.
-  init(_ trial: Trial, _ settings: ProxySettings, testing proxy: Int? = nil) {
+  /// - Parameter tested: The proxy that the model checks. The other one then only forwards.
+  init(_ trial: Trial, _ settings: ProxySettings, modelling tested: Int?) {
     self.trial = trial
     self.settings = settings
-    let tested =
-      trial.isComposed ? proxy ?? Swarm(trial).shape("tested-proxy", Self.front, or: Self.back) : nil
+    // Only the model can judge the random phases.
+    if tested == nil { trial.cancelHandOver() }
     let unlimited = ProxySettings(attemptMilliseconds: 1_000_000, retryReserve: 0, permits: 1_000)
     settingsByProxy = Dictionary(
       uniqueKeysWithValues: Self.chain.map { ($0, tested == nil || tested == $0 ? settings : unlimited) })
     checker = ProxyChecker(trial, settings, modelling: tested)
+  }
+
+  /// Draws the proxy that a run checks against the model, if any.
+  static func drawModelledProxy(_ trial: Trial) -> Int? {
+    Swarm(trial).shape("modelled-proxy", nil, or: front, back)
   }
 
   /// The route through only the tested proxy.
@@ -103,16 +108,14 @@ final class ProxyClients: Workload {
     }
   }
 
-  /// A composed seed ends its own faults.
   func endFaults() {
-    guard !trial.isComposed else { return }
     trial.healNetwork()
     for service in Self.services.indices { setMood(of: service, .answers) }
   }
 
   /// As many simultaneous calls as there are permits and queue slots must all be answered.
   func requireGoals() throws {
-    if trial.isComposed { return try requireCapacity() }
+    if checker.modelledProxy != nil { return try requireCapacity() }
     // Whatever was under way is over.
     try settle(milliseconds: 5_000)
     for (service, proxies) in [(0, [Self.front]), (1, [Self.front]), (0, [Self.front, Self.back])] {

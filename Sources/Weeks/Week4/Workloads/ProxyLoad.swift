@@ -49,6 +49,7 @@ extension ProxySettings {
       longestBackoffMilliseconds: swarm.shape("max-backoff", 2_000, or: backoff / 3, 3 * backoff),
       retryReserve: swarm.shape("reserve", 10, or: 0, 1, 2, 5, 60),
       retryPercent: swarm.shape("percent", 20, or: 0, 7, 35, 50, 100),
-      permits: swarm.shape("permits", 8, in: 1...8), places: swarm.shape("places", 16, or: 0, 1, 2, 5))
+      permits: swarm.shape("permits", 8, or: 1, 2, 3, 5), places: swarm.shape("places", 16, or: 0, 1, 2, 5))
+    if swarm.shapeHas("large-bulkhead", oneIn: 8) { (permits, places) = (70, 130) }
   }
 }
