@@ -5,8 +5,8 @@ import WeekSupport
 extension Suites {
   /// Raft under load, for measuring: 20 commands a second for 9 s, at a steady leader.
   public static let raftLoad = Scenario(
-    "load", "five nodes, 20 commands per second", points: 0, program: "raft", clusterSizes: [5],
-    recovers: false,
+    "load", "five nodes, 20 commands per second", points: 0, seeds: 100, program: "raft", clusterSizes: [5],
+    fullSeeds: nil, recovers: false,
     workload: { RaftCluster($0, in: .logReplication) },
     script: { trial, cluster in
       let leader = try cluster.awaitLeader()

@@ -2,32 +2,39 @@ import Checkers
 import Curriculum
 import LabKit
 import Runner
+import Workloads
 
 extension Stage {
   /// 1A: leader election (Raft, 5.2).
   static let leaderElection = Stage(
     "1A", "Leader election", needs: [], hours: 5,
-    scenarios: [
-      elect, reelect.composed(), majority.composed(), seven, tie.composed(), heard.composed(), idle,
-    ], exploration: .leaderElection)
+    scenarios: [elect, reelect, majority, seven, tie, heard, idle], exploration: .leaderElection)
 
   private static let elect = Scenario(
     "1A.elect", "a cluster elects one leader and keeps it", points: 3,
-    bound: "the same leader for at least \(RaftBounds.stableSeconds) s", program: "raft",
-    clusterSizes: [3, 4, 5, 7], recovers: false,
+    bound: "the same leader for at least \(RaftBounds.stableSeconds) s", seeds: 48, program: "raft",
+    clusterSizes: [3, 4, 5, 7], fullSeeds: FullSeeds(handsOver: false), recovers: false,
     workload: { RaftCluster($0, in: .leaderElection) },
     script: { trial, cluster in
       let leader = try cluster.awaitLeader()
       let term = cluster.term(leader)
-      try trial.advance(milliseconds: RaftBounds.stableSeconds * 1_000)
+      let jumps = Swarm(trial).shapeHas("wall-clock-jumps")
+      for _ in 0..<RaftBounds.stableSeconds {
+        for node in trial.nodes where jumps { trial.jumpWallClock(of: node) }
+        try trial.advance(milliseconds: 1_000)
+      }
       try cluster.checker.requireStillLeader(leader, term: term)
     })
 
   private static let reelect = Scenario(
-    "1A.reelect", "re-election after the leader crashes or is isolated", points: 3, program: "raft",
-    clusterSizes: [3, 4, 5, 7], faultRounds: 15,
+    "1A.reelect", "re-election after the leader crashes or is isolated", points: 3, seeds: 80,
+    program: "raft",
+    clusterSizes: [3, 4, 5, 7], fullSeeds: FullSeeds(lastingFaultsOneIn: 2, clusterSizes: [3, 4, 5, 6, 7]),
+    faultRounds: 15,
     workload: { RaftCluster($0, in: .leaderElection) }
   ) { trial, cluster in
+    let downtime = Swarm(trial).shape("follower-downtime", 0, in: 0...RaftCluster.maxDowntimeMilliseconds)
+    if downtime > 0 { try trial.withoutHandOver { try cluster.restartFollower(afterMilliseconds: downtime) } }
     for _ in 0..<3 {
       let old = try cluster.awaitLeader()
       let oldTerm = cluster.term(old)
@@ -42,7 +49,6 @@ extension Stage {
       try cluster.checker.requireStepDown(of: old, from: oldTerm, reaching: new)
     }
   }
-  .extended(oneIn: 6, clusterSizes: [3, 4, 5, 6])
 
   private static let majority = Scenario(
     "1A.majority", "no node becomes leader without a majority", points: 2,
@@ -50,7 +56,7 @@ extension Stage {
     program: "raft", clusterSizes: [3, 4, 5, 7], recovers: false,
     workload: { RaftCluster($0, in: .leaderElection, startsNodes: false) }
   ) { trial, cluster in
-    if trial.isExtended {
+    if cluster.plays("late-votes") {
       try cluster.deliverVotesInLaterTerm()
       return try cluster.electAfterLongQuorumLoss()
     }
@@ -65,12 +71,11 @@ extension Stage {
     trial.heal()
     try cluster.awaitLeader()
   }
-  .extended(oneIn: 10)
   .reaching("a candidate receives the votes from its earlier election")
 
   private static let seven = Scenario(
-    "1A.seven", "three of seven nodes are repeatedly isolated", points: 2, program: "raft",
-    clusterSizes: [7], recovers: false,
+    "1A.seven", "three of seven nodes are repeatedly isolated", points: 2, seeds: 32, program: "raft",
+    clusterSizes: [7], fullSeeds: nil, recovers: false,
     workload: { RaftCluster($0, in: .leaderElection) },
     script: { trial, cluster in
       try cluster.awaitLeader()
@@ -97,13 +102,14 @@ extension Stage {
     trial.setAllLinks(LinkProfile(delayMicroseconds: 5_000...5_000))
     trial.boot(trial.nodes)
     try cluster.awaitLeader()
-    // A composed seed continues with all of its nodes.
-    if !trial.isComposed { try cluster.forceSplitVote() }
+    // Random faults begin with all nodes up.
+    try trial.handOverIfPlanned()
+    try cluster.forceSplitVote()
   }
   .reaching("two nodes are candidates in the same term")
 
   private static let heard = Scenario(
-    "1A.heard", "a leader learns of a higher term from a reply", points: 1, program: "raft",
+    "1A.heard", "a leader learns of a higher term from a reply", points: 1, seeds: 48, program: "raft",
     clusterSizes: [3, 4, 5], recovers: false,
     workload: { RaftCluster($0, in: .leaderElection) }
   ) { trial, cluster in
@@ -117,8 +123,8 @@ extension Stage {
       trial.heal()
       try cluster.awaitLeader()
       // Pre-vote avoids the situation, but a follower that never starts an election must not pass for that.
-      if !trial.isComposed { try cluster.replaceLeader() }
-      return
+      try trial.handOverIfPlanned()
+      return try cluster.replaceLeader()
     }
     trial.reachSituation()
     // Its clock almost stops, so it asks for no votes, and only its replies show its term.
@@ -133,8 +139,9 @@ extension Stage {
 
   private static let idle = Scenario(
     "1A.idle", "few messages and no new terms when idle", points: 2,
-    bound: "\(idleMessages.lowerBound) to \(idleMessages.upperBound) messages per second", program: "raft",
-    clusterSizes: [3], recovers: false,
+    bound: "\(idleMessages.lowerBound) to \(idleMessages.upperBound) messages per second", seeds: 16,
+    program: "raft",
+    clusterSizes: [3], fullSeeds: nil, recovers: false,
     workload: { RaftCluster($0, in: .leaderElection) },
     script: { trial, cluster in
       let leader = try cluster.awaitLeader()

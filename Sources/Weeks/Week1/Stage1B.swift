@@ -2,34 +2,34 @@ import Checkers
 import Curriculum
 import LabKit
 import Runner
+import Workloads
 
 extension Stage {
   /// 1B: log replication (Raft, 5.3 and 5.4).
   package static let logReplication = Stage(
     "1B", "Log replication", needs: ["1A"], hours: 9,
-    scenarios: [
-      agree, followers.composed(), leaders.composed(), minority.composed(), rejoin.composed(), concurrent,
-      deaf.composed(), behind.composed(), budget, copies,
-    ], exploration: .logReplication)
+    scenarios: [agree, followers, leaders, minority, rejoin, concurrent, deaf, behind, budget, copies],
+    exploration: .logReplication)
 
   private static let agree = Scenario(
-    "1B.agree", "all nodes apply the proposed commands in the same order", points: 3, program: "raft",
-    clusterSizes: [3, 4, 5, 7], recovers: false,
-    workload: { RaftCluster($0, in: .logReplication) },
+    "1B.agree", "all nodes apply the proposed commands in the same order", points: 3, seeds: 32,
+    program: "raft",
+    clusterSizes: [3, 4, 5, 7], fullSeeds: FullSeeds(handsOver: false), recovers: false,
+    workload: { RaftCluster($0, in: .logReplication, checking: [.acceptedIndices]) },
     script: { _, cluster in
       try cluster.awaitLeader()
       try cluster.agree(on: 10)
       try cluster.requireAnswers()
+      try cluster.requireWholePayload()
     })
 
   private static let followers = Scenario(
-    "1B.followers", "followers are isolated and then reconnect", points: 3, program: "raft",
-    clusterSizes: [3, 5, 7], recovers: false
-  ) { trial in
-    let cluster = RaftCluster(trial, in: .logReplication)
-    cluster.checksResending = true
-    return cluster
-  } script: { trial, cluster in
+    "1B.followers", "followers are isolated and then reconnect", points: 3, seeds: 48, program: "raft",
+    clusterSizes: [3, 5, 7], recovers: false,
+    workload: { RaftCluster($0, in: .logReplication, checking: [.resending]) }
+  ) { trial, cluster in
+    let backlog = Swarm(trial).shape("backlog", 0, in: 0...300)
+    if backlog > 0 { try trial.withoutHandOver { try cluster.catchUpFollower(missing: backlog) } }
     try cluster.awaitLeader()
     for _ in 0..<3 {
       let leader = try cluster.awaitLeader()
@@ -40,18 +40,17 @@ extension Stage {
       trial.heal()
       try cluster.agree(on: 1)
     }
+    try cluster.loseRejections()
   }
 
   private static let leaders = Scenario(
-    "1B.leaders", "leaders are isolated, one after another", points: 3, program: "raft",
-    clusterSizes: [3, 5, 7], recovers: false
-  ) { trial in
-    let cluster = RaftCluster(trial, in: .logReplication)
-    cluster.checksResending = true
-    return cluster
-  } script: { trial, cluster in
+    "1B.leaders", "leaders are isolated, one after another", points: 3, seeds: 80, program: "raft",
+    clusterSizes: [3, 5, 7], fullSeeds: FullSeeds(clusterSizes: [3, 4, 5]), recovers: false,
+    workload: { RaftCluster($0, in: .logReplication, checking: [.resending]) }
+  ) { trial, cluster in
+    let returnsLate = cluster.plays("two-elections")
     for _ in 0..<3 {
-      if trial.isExtended {
+      if returnsLate {
         try cluster.rejoinAfterTwoElections()
         continue
       }
@@ -65,15 +64,15 @@ extension Stage {
     }
     try cluster.agree(on: 1)
   }
-  .extended(oneIn: 6, clusterSizes: [3, 4, 5])
   .reaching("a follower has a conflicting entry at a new leader's last index")
 
   private static let minority = Scenario(
     "1B.minority", "a leader without a majority commits nothing", points: 3,
     bound: "no commit in a minority partition", program: "raft",
-    clusterSizes: [3, 4, 5, 7], recovers: false,
-    workload: { RaftCluster($0, in: .logReplication) }
+    clusterSizes: [3, 4, 5, 7], fullSeeds: FullSeeds(clusterSizes: [3]), recovers: false,
+    workload: { RaftCluster($0, in: .logReplication, checking: [.proposalReplies]) }
   ) { trial, cluster in
+    let reelects = cluster.plays("former-leader")
     let leader = try cluster.awaitLeader()
     try cluster.agree(on: 2)
     let others = trial.choices.shuffled(trial.nodes.filter { $0 != leader })
@@ -85,20 +84,20 @@ extension Stage {
     let commands = (0..<5).map { _ in cluster.propose(to: leader) }
     try trial.advance(milliseconds: 3_000)
     try cluster.checker.requireNoCommit(beyond: commit, of: commands, in: kept)
+    // By now, some nodes may know of no leader.
+    try cluster.requireAnswers()
     trial.heal()
     try cluster.agree(on: 2)
-    if trial.isExtended { try cluster.reelectFormerLeader() }
+    if reelects { try cluster.reelectFormerLeader() }
   }
-  .extended(oneIn: 10, clusterSizes: [3])
 
   private static let rejoin = Scenario(
-    "1B.rejoin", "rejoining nodes discard conflicting entries and catch up", points: 3, program: "raft",
-    clusterSizes: [3, 5], faultRounds: 15
-  ) { trial in
-    let cluster = RaftCluster(trial, in: .logReplication)
-    cluster.checksResending = true
-    return cluster
-  } script: { trial, cluster in
+    "1B.rejoin", "rejoining nodes discard conflicting entries and catch up", points: 3, seeds: 96,
+    program: "raft",
+    clusterSizes: [3, 5], fullSeeds: FullSeeds(lastingFaultsOneIn: 2, clusterSizes: [3, 4, 5, 6]),
+    faultRounds: 15,
+    workload: { RaftCluster($0, in: .logReplication, checking: [.resending, .proposalReplies]) }
+  ) { trial, cluster in
     for _ in 0..<4 {
       let leader = try cluster.awaitLeader()
       let others = trial.choices.shuffled(trial.nodes.filter { $0 != leader })
@@ -111,24 +110,25 @@ extension Stage {
       try cluster.agree(on: 1)
     }
   }
-  .extended(oneIn: 6, clusterSizes: [3, 4, 5, 6])
 
   private static let concurrent = Scenario(
     "1B.concurrent", "many concurrent proposals", points: 1,
-    bound: "all applied within \(RaftBounds.concurrentSeconds) s", program: "raft", clusterSizes: [3, 5],
-    recovers: false,
-    workload: { RaftCluster($0, in: .logReplication) },
-    script: { _, cluster in
+    bound:
+      "all applied within \(RaftBounds.concurrentSeconds) s per \(RaftChecker.concurrentCommands) proposals",
+    seeds: 32, program: "raft", clusterSizes: [3, 5], fullSeeds: FullSeeds(handsOver: false), recovers: false,
+    workload: { RaftCluster($0, in: .logReplication, checking: [.acceptedIndices]) },
+    script: { trial, cluster in
       let leader = try cluster.awaitLeader()
       let term = cluster.term(leader)
-      let commands = (0..<20).map { _ in cluster.propose(to: leader) }
+      let count = Swarm(trial).shape("proposals", RaftChecker.concurrentCommands, in: 2...300)
+      let commands = (0..<count).map { _ in cluster.propose(to: leader) }
       try cluster.checker.requireConcurrentCommands(commands, at: leader, term: term)
     })
 
   private static let deaf = Scenario(
     "1B.deaf", "commits continue despite a send-only node with a fast clock", points: 1,
     bound: "at least \(RaftBounds.leastCommandsBesideDeafNode) commands in \(RaftBounds.deafSeconds) s",
-    program: "raft", clusterSizes: [3, 5], recovers: false,
+    seeds: 48, program: "raft", clusterSizes: [3, 5], recovers: false,
     workload: { RaftCluster($0, in: .logReplication) }
   ) { trial, cluster in
     let leader = try cluster.awaitLeader()
@@ -249,8 +249,7 @@ extension Stage {
   private static let budget = Scenario(
     "1B.budget", "ten commands on three nodes take few messages", points: 1,
     bound: "at most \(RaftBounds.mostMessagesForTenCommands) messages, not counting heartbeats",
-    program: "raft",
-    clusterSizes: [3], recovers: false,
+    seeds: 16, program: "raft", clusterSizes: [3], fullSeeds: nil, recovers: false,
     workload: { RaftCluster($0, in: .logReplication) },
     script: { trial, cluster in
       try cluster.awaitLeader()
@@ -271,8 +270,7 @@ extension Stage {
   private static let copies = Scenario(
     "1B.copies", "each command is sent to each peer about once", points: 1,
     bound: "at most \(RaftBounds.mostCopiesToAPeer) copies of each 4 KiB command per peer",
-    program: "raft",
-    clusterSizes: [3, 5], recovers: false,
+    seeds: 16, program: "raft", clusterSizes: [3, 5], fullSeeds: nil, recovers: false,
     workload: { RaftCluster($0, in: .logReplication, startsNodes: false) },
     script: { trial, cluster in
       // Where no message overtakes another, nothing looks lost.

@@ -8,30 +8,34 @@ extension Stage {
   /// 1C: persistence (Raft, Figure 2 and 5.4.2).
   static let persistence = Stage(
     "1C", "Persistence", needs: ["1B"], hours: 4,
-    scenarios: [restart, between, votes, figure8, falling, answers, unreliable, churn].map { $0.composed() },
+    scenarios: [restart, between, votes, figure8, falling, answers, unreliable, churn],
     exploration: .persistence)
 
   private static let restart = Scenario(
-    "1C.restart", "one node, a majority, then all nodes crash and restart", points: 2, program: "raft",
+    "1C.restart", "one node, a majority, then all nodes crash and restart", points: 2, seeds: 32,
+    program: "raft",
     clusterSizes: [3, 4, 5], recovers: false,
     workload: { RaftCluster($0, in: .persistence) },
     script: { trial, cluster in
-      for count in [1, trial.majority, trial.nodeCount, trial.nodeCount] {
+      for (round, count) in [1, trial.majority, trial.nodeCount, trial.nodeCount].enumerated() {
         try cluster.awaitLeader()
         try cluster.agree(on: 2)
         let down = Array(trial.choices.shuffled(Array(trial.nodes)).prefix(count))
         for node in down { trial.crash(node) }
-        try trial.advance(milliseconds: trial.choices.next(in: 0...800))
+        let downtime = Swarm(trial, phase: round).shape(
+          "downtime", trial.choices.next(in: 0...800), in: 0...RaftCluster.maxDowntimeMilliseconds)
+        try trial.advance(milliseconds: downtime)
         trial.boot(down)
       }
       try cluster.agree(on: 2)
     })
 
   private static let between = Scenario(
-    "1C.between", "nodes crash between two effects of one handler", points: 4, seeds: 200, program: "raft",
+    "1C.between", "nodes crash between two effects of one handler", points: 4, seeds: 176, program: "raft",
     clusterSizes: [3, 4, 5],
     workload: { RaftCluster($0, in: .persistence, startsNodes: false) },
     script: { trial, cluster in
+      cluster.makeHandOverRare()
       // A node may crash in any handler that changes its term, its vote or its log.
       let crashes = StatusCrashes(trial, whenChanged: [.term, .vote, .lastIndex], partsPerMillion: 120_000)
       trial.boot(trial.nodes)
@@ -44,11 +48,11 @@ extension Stage {
     })
 
   private static let votes = Scenario(
-    "1C.votes", "nodes crash right after granting a vote", points: 3, seeds: 150, program: "raft",
-    clusterSizes: [3], recovers: false,
+    "1C.votes", "nodes crash right after granting a vote", points: 3, seeds: 96, program: "raft",
+    clusterSizes: [3], fullSeeds: FullSeeds(clusterSizes: [5]), recovers: false,
     workload: { RaftCluster($0, in: .persistence, startsNodes: false) }
   ) { trial, cluster in
-    if trial.isExtended { return try cluster.requestVotesAcrossRestarts() }
+    if cluster.plays("three-candidates") { return try cluster.requestVotesAcrossRestarts() }
     // Delays of the length of a timeout: several candidates ask in one term.
     trial.setAllLinks(LinkProfile(delayMicroseconds: 1_000...120_000))
     let crashes = StatusCrashes(
@@ -65,14 +69,16 @@ extension Stage {
     try crashes.end()
     try cluster.recover()
   }
-  .extended(oneIn: 16, clusterSizes: [5])
 
   private static let figure8 = Scenario(
-    "1C.figure8", "Figure 8 of the paper, step by step", points: 2, program: "raft", clusterSizes: [5],
-    recovers: false,
+    "1C.figure8", "Figure 8 of the paper, step by step", points: 2, seeds: 80, program: "raft",
+    clusterSizes: [5],
+    fullSeeds: FullSeeds(clusterSizes: [3, 4, 5]), recovers: false,
     workload: { RaftCluster($0, in: .persistence) }
   ) { trial, cluster in
-    if trial.isExtended { return try cluster.playFigure8WithBacklog() }
+    // The paper's own steps need five nodes.
+    let backlog = Swarm(trial).shape("backlog", 1, or: 5, 5, 20, 70, 140, 300, 1_030)
+    if backlog > 1 || trial.nodeCount != 5 { return try cluster.playFigure8(backlog: backlog) }
     // (a) The leader's entry reaches one follower.
     let first = try cluster.awaitLeader()
     try cluster.agree(on: 2)
@@ -102,13 +108,12 @@ extension Stage {
     cluster.setClocks(of: Array(trial.nodes), driftPartsPerMillion: 0)
     try cluster.recover()
   }
-  .extended(oneIn: 3, clusterSizes: [3, 4, 5])
   .reaching("a node is elected without an older entry that a majority stores")
 
   private static let falling = Scenario(
-    "1C.falling", "leaders crash right after appending an entry", points: 2, program: "raft",
+    "1C.falling", "leaders crash right after appending an entry", points: 2, seeds: 48, program: "raft",
     clusterSizes: [5],
-    workload: { RaftCluster($0, in: .persistence) },
+    workload: { RaftCluster($0, in: .persistence, checking: [.olderEntries]) },
     script: { trial, cluster in
       try cluster.awaitLeader()
       for _ in 0..<40 {
@@ -132,7 +137,8 @@ extension Stage {
     })
 
   private static let unreliable = Scenario(
-    "1C.unreliable", "message loss, duplicates, long delays and reordering", points: 2, program: "raft",
+    "1C.unreliable", "message loss, duplicates, long delays and reordering", points: 2, seeds: 48,
+    program: "raft",
     clusterSizes: [3, 5],
     workload: { RaftCluster($0, in: .persistence, startsNodes: false) },
     script: { trial, cluster in
@@ -145,18 +151,14 @@ extension Stage {
     })
 
   private static let churn = Scenario(
-    "1C.churn", "crashes, partitions and an unreliable network together", points: 3, seeds: 400,
-    program: "raft",
-    clusterSizes: [3, 4, 5, 7], faultRounds: 36,
-    workload: { RaftCluster($0, in: .persistence) },
-    epilogue: { _, cluster in
-      try cluster.requireAnswers()
-    }
-  )
-  .extended(oneIn: 10, clusterSizes: [3, 4, 5, 6])
+    "1C.churn", "crashes, partitions and an unreliable network together", points: 3, seeds: 192,
+    program: "raft", clusterSizes: [3, 4, 5, 7],
+    fullSeeds: FullSeeds(lastingFaultsOneIn: 4, clusterSizes: [3, 4, 5, 6]), faultRounds: 36,
+    workload: { RaftCluster($0, in: .persistence) })
 
   private static let answers = Scenario(
-    "1C.answers", "AppendEntries replies from an earlier term arrive late", points: 2, program: "raft",
+    "1C.answers", "AppendEntries replies from an earlier term arrive late", points: 2, seeds: 48,
+    program: "raft",
     clusterSizes: [5], recovers: false,
     workload: { RaftCluster($0, in: .persistence, startsNodes: false) }
   ) { trial, cluster in

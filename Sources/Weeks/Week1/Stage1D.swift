@@ -2,20 +2,20 @@ import Checkers
 import Curriculum
 import LabKit
 import Runner
+import Workloads
 
 extension Stage {
   /// 1D: log compaction (Raft, 7).
   static let logCompaction = Stage(
     "1D", "Log compaction", needs: ["1C"], hours: 7,
-    scenarios: [compact, laggard, restart, late, inside, overhang, candidate, between, churn].map {
-      $0.composed()
-    })
+    scenarios: [compact, laggard, restart, late, inside, overhang, candidate, between, churn])
 
   private static let compact = Scenario(
     "1D.compact", "the log is compacted as it grows", points: 2,
-    bound: "at most \(RaftBounds.mostAppliedEntries) applied entries in the log", program: "replica",
+    bound: "at most \(RaftBounds.mostAppliedEntries) applied entries in the log", seeds: 32,
+    program: "replica",
     clusterSizes: [3, 5], recovers: false,
-    workload: { RaftCluster($0, in: .logCompaction) },
+    workload: { RaftCluster($0, in: .logCompaction, checking: [.discarding, .acceptedIndices]) },
     script: { trial, cluster in
       for _ in 0..<8 {
         try cluster.burst(trial.choices.next(in: 10...40))
@@ -25,11 +25,12 @@ extension Stage {
     })
 
   private static let laggard = Scenario(
-    "1D.laggard", "a returning follower needs entries that were compacted", points: 2, program: "replica",
+    "1D.laggard", "a returning follower needs entries that were compacted", points: 2, seeds: 48,
+    program: "replica",
     clusterSizes: [3, 5], recovers: false,
-    workload: { RaftCluster($0, in: .logCompaction) },
+    workload: { RaftCluster($0, in: .logCompaction, checking: [.discarding]) },
     script: { trial, cluster in
-      for _ in 0..<2 {
+      for round in 0..<2 {
         let leader = try cluster.awaitLeader()
         let away = trial.choices.element(of: trial.nodes.filter { $0 != leader })
         let others = trial.nodes.filter { $0 != away }
@@ -37,18 +38,19 @@ extension Stage {
         if crashes { trial.crash(away) } else { trial.isolate([away]) }
         let before = cluster.checker.installations
         // More than any node may keep, so that only a snapshot brings the laggard up to date.
-        for _ in 0..<5 { try cluster.burst(40, among: others) }
+        let bursts = Swarm(trial, phase: round).shape("bursts", 5, in: 4...25)
+        for _ in 0..<bursts { try cluster.burst(40, among: others) }
         if crashes { trial.boot(away) } else { trial.heal() }
-        if trial.isComposed { try cluster.loseReplies(of: away, to: leader) }
+        try cluster.loseReplies(of: away, to: leader)
         try cluster.agree(on: 2)
-        try cluster.checker.requireInstallation(at: away, from: leader, beyond: before)
+        try cluster.checker.requireInstallation(at: away, from: leader, missing: 40 * bursts, beyond: before)
       }
     })
 
   private static let restart = Scenario(
-    "1D.restart", "nodes restart from their snapshots", points: 2, program: "replica",
+    "1D.restart", "nodes restart from their snapshots", points: 2, seeds: 32, program: "replica",
     clusterSizes: [3, 4, 5], recovers: false,
-    workload: { RaftCluster($0, in: .logCompaction) },
+    workload: { RaftCluster($0, in: .logCompaction, checking: [.discarding]) },
     script: { trial, cluster in
       for count in [1, trial.majority, trial.nodeCount, trial.nodeCount] {
         try cluster.burst(trial.choices.next(in: 20...60))
@@ -65,7 +67,7 @@ extension Stage {
     })
 
   private static let late = Scenario(
-    "1D.late", "late and duplicate snapshots overlap a newer log", points: 2, seeds: 200,
+    "1D.late", "late and duplicate snapshots overlap a newer log", points: 2, seeds: 64,
     program: "replica", clusterSizes: [3],
     workload: { RaftCluster($0, in: .logCompaction) }
   ) { trial, cluster in
@@ -108,7 +110,7 @@ extension Stage {
     program: "replica", clusterSizes: [3], recovers: false,
     workload: { RaftCluster($0, in: .logCompaction) }
   ) { trial, cluster in
-    if trial.isExtended { return try cluster.resendCompactedEntries() }
+    if cluster.plays("missed-request") { return try cluster.resendCompactedEntries() }
     for _ in 0..<4 {
       let leader = try cluster.awaitLeader()
       let silent = trial.choices.element(of: trial.nodes.filter { $0 != leader })
@@ -125,17 +127,16 @@ extension Stage {
       try cluster.agree(on: 1)
     }
   }
-  .extended(oneIn: 8)
   .reaching("a follower whose replies are lost compacts further than its leader")
 
   private static let overhang = Scenario(
-    "1D.overhang", "a follower's log conflicts after the snapshot's last index", points: 1,
+    "1D.overhang", "a follower's log conflicts after the snapshot's last index", points: 1, seeds: 80,
     program: "replica",
     clusterSizes: [3], recovers: false,
     workload: { RaftCluster($0, in: .logCompaction) }
   ) { trial, cluster in
     cluster.observeSnapshotBeforeConflict()
-    if trial.isExtended {
+    if cluster.plays("delayed-requests") {
       try cluster.provokeSnapshotBeforeConflict()
       return try cluster.endScript()
     }
@@ -157,12 +158,13 @@ extension Stage {
     trial.boot(victim)
     trial.heal()
     try cluster.agree(on: 2)
+    try cluster.installSnapshotOverConflict()
   }
-  .extended(oneIn: 6)
   .reaching("a follower receives a snapshot that ends before its conflicting entries")
 
   private static let candidate = Scenario(
-    "1D.candidate", "a leader's first message to a candidate is a snapshot", points: 1, program: "replica",
+    "1D.candidate", "a leader's first message to a candidate is a snapshot", points: 1, seeds: 32,
+    program: "replica",
     clusterSizes: [3, 5], recovers: false,
     workload: { RaftCluster($0, in: .logCompaction) }
   ) { trial, cluster in
@@ -204,8 +206,8 @@ extension Stage {
 
   private static let between = Scenario(
     "1D.between", "crashes between effects while taking or installing snapshots", points: 2,
-    seeds: 200, program: "replica", clusterSizes: [3, 5],
-    workload: { RaftCluster($0, in: .logCompaction, startsNodes: false) },
+    seeds: 64, program: "replica", clusterSizes: [3, 5],
+    workload: { RaftCluster($0, in: .logCompaction, checking: [.discarding], startsNodes: false) },
     script: { trial, cluster in
       // A node that takes or installs a snapshot may crash before, between or after the effects of that handler.
       let crashes = StatusCrashes(trial, whenChanged: [.snapshotIndex], partsPerMillion: 500_000)
@@ -221,12 +223,12 @@ extension Stage {
     })
 
   private static let churn = Scenario(
-    "1D.churn", "snapshots under crashes, partitions and message loss", points: 2, seeds: 150,
-    program: "replica", clusterSizes: [3, 4, 5, 7], faultRounds: 36,
+    "1D.churn", "snapshots under crashes, partitions and message loss", points: 2, seeds: 96,
+    program: "replica", clusterSizes: [3, 4, 5, 7],
+    fullSeeds: FullSeeds(lastingFaultsOneIn: 2, clusterSizes: [3, 4, 5, 6]), faultRounds: 36,
     workload: { RaftCluster($0, in: .logCompaction) },
     epilogue: { _, cluster in
       try cluster.checker.requireCompactLogs()
     }
   )
-  .extended(oneIn: 6, clusterSizes: [3, 4, 5, 6])
 }

@@ -8,28 +8,39 @@ extension Stage {
   /// 1E: a linearizable key-value service (Raft, 8; thesis, 6).
   static let keyValueService = Stage(
     "1E", "A linearizable key-value service", needs: ["1C"], hours: 9,
-    scenarios: [serve, concurrent, speed]
-      + [once, refused, fresh, stale, deposed, snapshots, chaos].map { $0.composed() })
+    scenarios: [serve, concurrent, speed, once, refused, fresh, stale, deposed, snapshots, chaos])
 
   private static let serve = Scenario(
-    "1E.serve", "one client, one operation after another", points: 3, program: "key-value",
-    clusterSizes: [3, 4, 5], recovers: false,
-    workload: { KeyValueClients($0, ClientBehaviour(clients: 1, keys: 2)) },
-    script: { _, clients in
+    "1E.serve", "one client, one operation after another", points: 3, seeds: 32, program: "key-value",
+    clusterSizes: [3, 4, 5], fullSeeds: FullSeeds(handsOver: false), recovers: false,
+    workload: {
+      KeyValueClients($0, ClientBehaviour(clients: 1, keys: Swarm($0).shape("keys", 2, in: 1...200)))
+    },
+    script: { trial, clients in
+      let swarm = Swarm(trial)
       try clients.cluster.awaitLeader()
-      try clients.work(untilAnswered: 40)
+      try clients.work(operations: swarm.shape("operations", 40, in: 1...600))
+      let length = swarm.shape("value-length", 0, in: 0...5_000)
+      if length > 0 { try clients.write(valueOfLength: length) }
       try clients.readAllAndCheck()
     })
 
   private static let concurrent = Scenario(
-    "1E.concurrent", "many concurrent clients", points: 3, program: "key-value", clusterSizes: [3, 5],
-    recovers: false,
-    workload: { KeyValueClients($0, ClientBehaviour(clients: 8, keys: 3)) },
-    script: { _, clients in
-      try clients.cluster.awaitLeader()
-      try clients.work(untilAnswered: 150)
-      try clients.readAllAndCheck()
-    })
+    "1E.concurrent", "many concurrent clients", points: 3, seeds: 32, program: "key-value",
+    clusterSizes: [3, 5],
+    fullSeeds: FullSeeds(handsOver: false), recovers: false
+  ) { trial in
+    let count = Swarm(trial).shape("clients", 8, in: 8...200)
+    // More keys keep the history checkable, and more patience keeps retries from overloading a slow design.
+    let behaviour = ClientBehaviour(
+      clients: count, keys: count * 3 / 8, patienceMilliseconds: 700 * count / 8,
+      longestOperationMilliseconds: 6_000 * count / 8)
+    return KeyValueClients(trial, behaviour)
+  } script: { _, clients in
+    try clients.cluster.awaitLeader()
+    try clients.work(untilAnswered: 150)
+    try clients.readAllAndCheck()
+  }
 
   private static let speed = Scenario(
     "1E.speed", "writes are fast when there are no faults", points: 2,
@@ -38,7 +49,7 @@ extension Stage {
       median write at most \(KeyValueBounds.medianWriteMilliseconds) ms, at least \
       \(KeyValueBounds.leastOperationsASecond) operations per second
       """,
-    program: "key-value", clusterSizes: [3, 5], recovers: false
+    seeds: 16, program: "key-value", clusterSizes: [3, 5], fullSeeds: nil, recovers: false
   ) { trial in
     let clients = KeyValueClients(trial, ClientBehaviour(clients: 4, keys: 3, restMilliseconds: 0...5))
     trial.setAllLinks(LinkProfile(delayMicroseconds: 10_000...10_000))
@@ -67,15 +78,15 @@ extension Stage {
   }
 
   private static let once = Scenario(
-    "1E.once", "replies are lost and requests are duplicated", points: 3, seeds: 150, program: "key-value",
-    clusterSizes: [3, 5], recovers: false
+    "1E.once", "replies are lost and requests are duplicated", points: 3, seeds: 64, program: "key-value",
+    clusterSizes: [3, 5], fullSeeds: FullSeeds(handsOver: false), recovers: false
   ) { trial in
-    let clients = KeyValueClients(
+    KeyValueClients(
       trial,
       ClientBehaviour(
         clients: 5, keys: 3, patienceMilliseconds: 250, longestOperationMilliseconds: 20_000,
-        lostAnswersPartsPerMillion: 200_000, repeatedRequestsPartsPerMillion: 300_000))
-    return clients
+        lostAnswersPartsPerMillion: 200_000, repeatedRequestsPartsPerMillion: 300_000),
+      checking: [.sessions, .clientReplies])
   } script: { trial, clients in
     let cluster = clients.cluster
     try cluster.awaitLeader()
@@ -88,11 +99,12 @@ extension Stage {
       if crashes { trial.boot(leader) } else { trial.heal() }
     }
     try clients.work(untilAnswered: 20)
+    try clients.retryLate()
     try clients.readAllAndCheck()
   }
 
   private static let refused = Scenario(
-    "1E.refused", "a node rejects a request, then gets a duplicate as leader", points: 1,
+    "1E.refused", "a node rejects a request, then gets a duplicate as leader", points: 1, seeds: 48,
     program: "key-value", clusterSizes: [3], recovers: false,
     workload: { KeyValueClients($0, ClientBehaviour(clients: 6, keys: 4)) }
   ) { trial, clients in
@@ -120,7 +132,7 @@ extension Stage {
   .reaching("a restarted leader is re-elected while duplicates may be in flight")
 
   private static let fresh = Scenario(
-    "1E.fresh", "a new leader gets a read before it knows what is committed", points: 4, seeds: 200,
+    "1E.fresh", "a new leader gets a read before it knows what is committed", points: 4, seeds: 64,
     program: "key-value", clusterSizes: [3], recovers: false,
     workload: { KeyValueClients($0, ClientBehaviour(clients: 2, keys: 1)) }
   ) { trial, clients in
@@ -164,15 +176,16 @@ extension Stage {
 
   private static let stale = Scenario(
     "1E.stale", "reads at an old leader as a new one writes, with clock drift", points: 4,
-    seeds: 150,
-    program: "key-value", clusterSizes: [3, 5], recovers: false
+    seeds: 128, program: "key-value", clusterSizes: [3, 5], fullSeeds: FullSeeds(clusterSizes: [3, 4, 5]),
+    recovers: false
   ) { trial in
     let clients = KeyValueClients(trial, ClientBehaviour(clients: 2, keys: 1, patienceMilliseconds: 5_000))
     return clients
   } script: { trial, clients in
     let cluster = clients.cluster
     clients.startsOperations = false
-    if trial.isExtended {
+    cluster.makeHandOverRare()
+    if Swarm(trial).shapeHas("slow-replies") {
       try clients.readWhileOldRepliesArrive()
       try clients.checker.requireCompletedPut()
       return try trial.always {
@@ -224,16 +237,15 @@ extension Stage {
     try cluster.awaitLeader()
     try clients.readAllAndCheck()
   }
-  .extended(oneIn: 6, clusterSizes: [3, 4, 5])
   .reaching("an old leader gets a read after a new leader has completed a write")
 
   private static let deposed = Scenario(
     "1E.deposed", "an isolated leader steps down and replies to its clients", points: 3,
     bound: "within \(RaftBounds.stepDownMilliseconds) ms",
-    program: "key-value", clusterSizes: [3, 4, 5], recovers: false
+    seeds: 48, program: "key-value", clusterSizes: [3, 4, 5], recovers: false
   ) { trial in
-    let clients = KeyValueClients(trial, ClientBehaviour(clients: 4, keys: 2, patienceMilliseconds: 30_000))
-    return clients
+    KeyValueClients(
+      trial, ClientBehaviour(clients: 4, keys: 2, patienceMilliseconds: 30_000), checking: [.clientReplies])
   } script: { trial, clients in
     let cluster = clients.cluster
     try cluster.awaitLeader()
@@ -254,13 +266,12 @@ extension Stage {
   }
 
   private static let snapshots = Scenario(
-    "1E.snapshots", "values and sessions survive restarts from snapshots", points: 3,
-    program: "key-value",
-    clusterSizes: [3], recovers: false
+    "1E.snapshots", "values and sessions survive restarts from snapshots", points: 3, seeds: 32,
+    program: "key-value", clusterSizes: [3], recovers: false
   ) { trial in
-    let clients = KeyValueClients(
-      trial, ClientBehaviour(clients: 4, keys: 3, patienceMilliseconds: 400, restMilliseconds: 0...2))
-    return clients
+    KeyValueClients(
+      trial, ClientBehaviour(clients: 4, keys: 3, patienceMilliseconds: 400, restMilliseconds: 0...2),
+      checking: [.sessions])
   } script: { trial, clients in
     let cluster = clients.cluster
     try cluster.awaitLeader()
@@ -281,17 +292,15 @@ extension Stage {
   }
 
   private static let chaos = Scenario(
-    "1E.chaos", "long histories under all kinds of faults", points: 4, seeds: 100, program: "key-value",
-    clusterSizes: [3, 5], faultRounds: 20,
-    workload: { KeyValueClients($0, ClientBehaviour(Swarm($0))) }
-  )
-  .extended(oneIn: 6, clusterSizes: [3, 4, 5, 6])
+    "1E.chaos", "long histories under all kinds of faults", points: 4, seeds: 80, program: "key-value",
+    clusterSizes: [3, 5], fullSeeds: FullSeeds(lastingFaultsOneIn: 2, clusterSizes: [3, 4, 5, 6]),
+    faultRounds: 20,
+    workload: { KeyValueClients($0, ClientBehaviour(Swarm($0)), checking: [.sessions, .clientReplies]) })
 }
 
 extension RaftCluster {
-  /// Isolates a leader. In a composed seed it may instead keep a minority, and its own messages may still get through.
+  /// Cuts a leader off. It may keep a minority, and its own messages may still get through.
   fileprivate func separateFromMajority(_ leader: Int) {
-    guard trial.isComposed else { return trial.isolate([leader]) }
     let others = trial.choices.shuffled(trial.nodes.filter { $0 != leader })
     let lost = Array(others.dropFirst(trial.choices.next(in: 0...trial.majority - 2)))
     if trial.choices.chance(partsPerMillion: 500_000) {

@@ -11,7 +11,7 @@ extension Stage {
     "1F", "Raft extensions", needs: ["1C"], hours: 8, isBonus: true,
     scenarios: [
       transfer, abandoned, preVote, oneWay, members, removed, early, rollback, snapshot, churn,
-    ].map { $0.composed() })
+    ])
 
   // MARK: Leadership transfer
 
@@ -104,11 +104,11 @@ extension Stage {
 
   private static let preVote = Scenario(
     "1F.prevote", "an isolated node rejoins without disrupting the leader", points: 2,
-    bound: "the term does not increase", program: "elastic", clusterSizes: [3, 5], recovers: false,
+    bound: "the term does not increase", seeds: 80, program: "elastic", clusterSizes: [3, 5], recovers: false,
     workload: { RaftCluster($0, in: .administration) }
   ) { trial, cluster in
-    if trial.isExtended { return try cluster.electLongerLogFromOlderTerm() }
-    if trial.isComposed { try cluster.requireQuietMinority() }
+    if trial.nodeCount == 3, cluster.plays("older-term") { return try cluster.electLongerLogFromOlderTerm() }
+    if cluster.plays("quiet-minority") { try cluster.requireQuietMinority() }
     try cluster.requireQuietLaggard()
     for _ in 0..<2 {
       let leader = try cluster.awaitLeader()
@@ -139,11 +139,10 @@ extension Stage {
     }
     try cluster.recover()
   }
-  .extended(oneIn: 21, clusterSizes: [3])
 
   private static let oneWay = Scenario(
     "1F.oneway", "a node that misses heartbeats does not disrupt the leader", points: 1,
-    bound: "the term does not increase", program: "elastic", clusterSizes: [3, 5], recovers: false,
+    bound: "the term does not increase", seeds: 32, program: "elastic", clusterSizes: [3, 5], recovers: false,
     workload: { RaftCluster($0, in: .administration) },
     script: { trial, cluster in
       let leader = try cluster.awaitLeader()
@@ -156,6 +155,7 @@ extension Stage {
         disruptor: deaf, because: "Only n\(deaf) missed its heartbeats and asked for votes.")
       trial.heal()
       try cluster.agree(on: 1)
+      try cluster.electDespitePreVotes()
     })
 
   // MARK: Members
@@ -163,7 +163,7 @@ extension Stage {
   private static let members = Scenario(
     "1F.members", "nodes join and leave, one at a time", points: 2, program: "elastic", clusterSizes: [3],
     spareNodes: 2, recovers: false,
-    workload: { RaftCluster($0, in: .administration) },
+    workload: { RaftCluster($0, in: .administration, checking: [.membershipReplies]) },
     script: { trial, cluster in
       var members = cluster.firstMembers
       try cluster.awaitLeader(among: members)
@@ -238,12 +238,9 @@ extension Stage {
 
   private static let early = Scenario(
     "1F.early", "a membership change reaches a leader before its first commit", points: 2,
-    program: "elastic", clusterSizes: [3, 4, 5], spareNodes: 1, recovers: false
-  ) { trial in
-    let cluster = RaftCluster(trial, in: .administration)
-    cluster.checksMembershipChange = true
-    return cluster
-  } script: { trial, cluster in
+    program: "elastic", clusterSizes: [3, 4, 5], spareNodes: 1, recovers: false,
+    workload: { RaftCluster($0, in: .administration, checking: [.membershipChange]) }
+  ) { trial, cluster in
     var members = cluster.firstMembers
     let spare = trial.nodeCount
     try cluster.awaitLeader(among: members)
@@ -257,9 +254,11 @@ extension Stage {
       // A change that it alone knows of, and another one on top: that has to wait.
       cluster.administer(request, at: old)
       try trial.advance(milliseconds: 5)
-      cluster.administer(.remove(NodeID(trial.choices.element(of: others))), at: old)
+      let leaving = trial.choices.element(of: others)
+      let removal = cluster.administer(.remove(NodeID(leaving)), at: old)
       try trial.advance(milliseconds: 5)
       let new = try cluster.checker.awaitNewLeader(among: others, after: cluster.term(old))
+      try cluster.checker.requireRemoval(of: leaving, ifAccepted: removal)
       if cluster.entryTerm(new, at: cluster.commitIndex(new)) != cluster.term(new) { trial.reachSituation() }
       // Another change, which need not have a node in common with the first.
       let other = trial.choices.element(of: others.filter { $0 != new })
@@ -337,18 +336,16 @@ extension Stage {
     })
 
   private static let churn = Scenario(
-    "1F.churn", "membership changes under all kinds of faults", points: 2, program: "elastic-replica",
-    clusterSizes: [3, 5], spareNodes: 2, recovers: false
-  ) { trial in
-    let cluster = RaftCluster(trial, in: .administration, replicatesLedger: true)
-    cluster.checksMembershipChange = true
-    return cluster
-  } script: { trial, cluster in
+    "1F.churn", "membership changes under all kinds of faults", points: 2, seeds: 160,
+    program: "elastic-replica",
+    clusterSizes: [3, 5], spareNodes: 2,
+    fullSeeds: FullSeeds(lastingFaultsOneIn: 4, clusterSizes: [3, 4, 5]), recovers: false,
+    workload: { RaftCluster($0, in: .administration, checking: [.membershipChange], replicatesLedger: true) }
+  ) { trial, cluster in
     try trial.advance(milliseconds: 1)
     try cluster.checker.requireMembersShown()
     try cluster.injectFaults(rounds: 36)
     try cluster.endFaults()
     try cluster.agreeAmongMembers()
   }
-  .extended(oneIn: 6, clusterSizes: [3, 4])
 }

@@ -10,12 +10,17 @@ struct Proposals {
     let stepDowns: Int
   }
 
+  /// Whether `.accepted` must have the exact index and term.
+  private let checksIndices: Bool
   private var proposed: Set<UInt64> = []
   /// By request number.
   private var pending: [Int: Pending] = [:]
   /// The node that rejected each rejected command.
   private var rejections: [UInt64: Int] = [:]
+  private var acceptances: [UInt64: (node: Int, index: Int, term: Int)] = [:]
   private var stepDowns: [Int: Int] = [:]
+
+  init(checksIndices: Bool) { self.checksIndices = checksIndices }
 
   mutating func add(_ command: UInt64, to node: Int, request: Int) {
     proposed.insert(command)
@@ -30,10 +35,11 @@ struct Proposals {
   /// Checks a node's first reply to a request, if that is a proposal.
   mutating func check(reply body: [UInt8], to request: Int, isLeader: Bool) throws {
     guard let proposal = pending.removeValue(forKey: request) else { return }
-    guard case .accepted = try RaftReply(wireBytes: body) else {
+    guard case .accepted(let index, let term) = try RaftReply(wireBytes: body) else {
       rejections[proposal.command] = proposal.node
       return
     }
+    if checksIndices { acceptances[proposal.command] = (proposal.node, index, term) }
     guard !isLeader, proposal.stepDowns == stepDowns[proposal.node] ?? 0 else { return }
     throw Violation(
       .everyProposalGetsReply.headed(
@@ -42,8 +48,19 @@ struct Proposals {
       nodes: [NodeID(proposal.node)])
   }
 
-  func check(applied command: UInt64, at index: Int, by node: Int) throws(Violation) {
+  func check(applied command: UInt64, at index: Int, term: Int, by node: Int) throws(Violation) {
     guard proposed.contains(command) else { throw Violation(unproposed: command, appliedAt: index, by: node) }
+    if let accepted = acceptances[command], (accepted.index, accepted.term) != (index, term) {
+      throw Violation(
+        .everyProposalGetsReply.headed(
+          "The reply names the command's entry",
+          rule: "`.accepted` must have the index and the term of the command's entry."),
+        seen: """
+          n\(accepted.node) accepted a command at index \(accepted.index) in term \(accepted.term), but its entry \
+          has index \(index) and term \(term).
+          """,
+        subjects: [Subject(.entry, index)], nodes: [NodeID(accepted.node)])
+    }
     guard let rejecting = rejections[command] else { return }
     throw Violation(
       .everyProposalGetsReply.headed(

@@ -139,6 +139,26 @@ extension RaftChecker {
       """, at: [node])
   }
 
+  /// Requires a reply to one of the requests for a membership change that has taken effect.
+  func requireReply(toOneOf requests: [SentRequest]) throws {
+    guard let last = requests.last else { return }
+    try require(
+      trial.advance(
+        until: { requests.contains { $0.isAnswered || $0.isInterrupted } },
+        withinMilliseconds: RaftBounds.progressSeconds * 1_000),
+      .membershipRequestsGetReplies,
+      "n\(last.node) changed the members, but never replied to the request for that change.", in: last)
+  }
+
+  /// A node that has accepted a removal, and has heard from no other leader since, must have that change in its log.
+  func requireRemoval(of member: Int, ifAccepted request: SentRequest) throws {
+    guard case .accepted = try request.reply(as: RaftReply.self) else { return }
+    try require(
+      !members(request.node).contains(member), .membershipRequestsGetReplies,
+      "n\(request.node) replied `.accepted` to the removal of n\(member), but still reports that node as a member.",
+      about: [Subject(.member, NodeID(member))], in: request)
+  }
+
   func unfinished(_ change: AdminRequest, _ description: Text, toward wanted: [Int], reachable: [Int])
     -> Violation
   {

@@ -18,11 +18,11 @@ extension RaftChecker {
   }
 
   /// Requires more installed snapshots than `before`.
-  func requireInstallation(at away: Int, from leader: Int, beyond before: Int) throws {
+  func requireInstallation(at away: Int, from leader: Int, missing count: Int, beyond before: Int) throws {
     try require(
       installations > before, .snapshotsAreSent,
       """
-      n\(away) missed 200 entries but caught up without a snapshot, so the other nodes did not compact \
+      n\(away) missed \(count) entries but caught up without a snapshot, so the other nodes did not compact \
       their logs.
       """, at: [away, leader])
   }
@@ -70,6 +70,18 @@ extension RaftChecker {
     }
   }
 
+  /// Requires a disk to have grown by less than the ids of the commands that were compacted meanwhile.
+  func requireGrowth(_ growth: Int, onDiskOf node: Int, below idBytes: Int, commands: Int) throws {
+    try require(
+      growth < idBytes,
+      .logIsCompacted.headed(
+        "Compacted entries leave the disk", rule: "A node must discard a compacted entry, including its id."),
+      """
+      The disk of n\(node) grew by \(growth) bytes during \(commands) commands without payloads, although its \
+      snapshot covers them all. Their random ids alone take \(idBytes) bytes.
+      """, at: [node])
+  }
+
   /// Requires every node to have compacted its log.
   func requireSnapshots() throws {
     for node in trial.nodes where snapshotIndex(node) == 0 {
@@ -86,7 +98,8 @@ extension RaftChecker {
       silence >= RaftBounds.heartbeatMilliseconds.lowerBound,
       .healthyLeaderStaysLeader.headed(
         "The leader's requests reset the election timer",
-        rule: "Every request from the leader, InstallSnapshot included, must reset the election timer."),
+        rule:
+          "Every request from the leader must reset the election timer, also a snapshot or a rejected one."),
       "n\(follower) started an election only \(silence) ms after it heard from the leader n\(leader).",
       at: [follower, leader])
   }

@@ -14,6 +14,19 @@ extension RaftChecker {
       """, at: [leader])
   }
 
+  /// Requires a leader to outlast the first election timeout of a follower that has just restarted.
+  func requireUndisturbed(_ leader: Int, by follower: Int, afterSilenceMilliseconds silence: Int) throws {
+    let term = term(leader)
+    let isDeposed = try trial.advance(
+      until: { self.term(leader) != term }, withinMilliseconds: RaftCluster.stableMilliseconds)
+    try require(
+      !isDeposed, .heartbeats,
+      """
+      n\(leader) sent nothing to n\(follower) for \(silence) ms while that node was down, and lost its leadership \
+      when the node restarted. A leader must also send heartbeats to a follower that does not reply.
+      """, at: [leader, follower])
+  }
+
   func requireStepDown(of old: Int, from oldTerm: Int, reaching new: Int) throws {
     try require(
       !(isLeader(old) && term(old) == oldTerm), .oldLeaderStepsDown,

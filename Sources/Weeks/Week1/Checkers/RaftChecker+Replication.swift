@@ -5,6 +5,9 @@ import Workloads
 
 /// What stage 1B's scripts require.
 extension RaftChecker {
+  /// How many concurrent proposals `RaftBounds.concurrentSeconds` is for.
+  static let concurrentCommands: Int = 20
+
   /// `minority` begins with its leader.
   func requireNoCommit(beyond commit: Int, of commands: [UInt64], in minority: [Int]) throws {
     for node in minority
@@ -23,12 +26,14 @@ extension RaftChecker {
     func isDone() -> Bool {
       commands.allSatisfy { command in trial.nodes.allSatisfy { hasApplied($0, command) } }
     }
+    let batches = (commands.count + Self.concurrentCommands - 1) / Self.concurrentCommands
+    let seconds = batches * RaftBounds.concurrentSeconds
     try require(
-      trial.advance(until: isDone, withinMilliseconds: RaftBounds.concurrentSeconds * 1_000)
+      trial.advance(until: isDone, withinMilliseconds: seconds * 1_000)
         || self.term(leader) != term, .noProgressProposalsLost,
       """
-      20 commands were proposed to n\(leader) at the same time, but not all were applied within \
-      \(RaftBounds.concurrentSeconds) s. Nodes: \(describe(Array(trial.nodes)))
+      \(commands.count) commands were proposed to n\(leader) at the same time, but not all were applied within \
+      \(seconds) s. Nodes: \(describe(Array(trial.nodes)))
       """, about: stalledEntry(among: trial.nodes), at: stalledNodes(among: trial.nodes))
   }
 
@@ -39,6 +44,21 @@ extension RaftChecker {
       n\(laggard) did not catch up, although it could reach the leader n\(leader) for \
       \(RaftBounds.progressSeconds) s. Nodes: \(describe(Array(trial.nodes)))
       """, about: [Subject(.entry, shared + 1)], at: [laggard, leader])
+  }
+
+  /// Requires each follower to have been sent a random payload. `earlierBytes` is `Trial.bytesSent` before its proposal.
+  func requirePayload(ofBytes size: Int, from leader: Int, beyond earlierBytes: [Int]) throws {
+    for node in trial.nodes where node != leader {
+      let bytes = trial.bytesSent[node] - earlierBytes[node]
+      try require(
+        bytes >= size,
+        .onlyProposedCommandsAreApplied.headed(
+          "A command keeps its payload", rule: "Every node must apply a command with its whole payload."),
+        """
+        n\(node) applied a command that was proposed with \(size) random bytes, but it was sent only \(bytes) bytes \
+        since the proposal.
+        """, at: [leader, node])
+    }
   }
 
   /// Waits until all nodes have applied a command.

@@ -8,7 +8,7 @@ final class RaftChecker: RunChecker, RaftStatuses {
   let trial: Trial
   /// Whether the nodes replicate LabKit's ledger, so that their snapshots can be checked.
   let replicatesLedger: Bool
-  var proposals = Proposals()
+  var proposals: Proposals
   /// A script's own look at each change of a status.
   var statusChanged: (_ node: Int, _ before: SIMD8<Int64>, _ after: SIMD8<Int64>) throws -> Void = {
     _, _, _ in
@@ -29,6 +29,7 @@ final class RaftChecker: RunChecker, RaftStatuses {
   /// When the first election started.
   private(set) var firstElectionMilliseconds: Int?
   private let isDurable: Bool
+  private var stepInvariants: RaftStepInvariants
   /// The latest outputs. They are checked when the next handler begins, or a node crashes or starts.
   private var pendingOutputs: [(node: Int, output: RaftOutput)] = []
   /// The ledger after each index, as far as the commands were applied in order.
@@ -40,10 +41,13 @@ final class RaftChecker: RunChecker, RaftStatuses {
   /// By node, what it must report after its next restart.
   private var restartedStates: [Int: RestartedState] = [:]
 
-  init(_ trial: Trial, isDurable: Bool, replicatesLedger: Bool) {
+  init(_ trial: Trial, isDurable: Bool, replicatesLedger: Bool, extraChecks: Set<ExtraCheck>) {
     self.trial = trial
     self.isDurable = isDurable
     self.replicatesLedger = replicatesLedger
+    proposals = Proposals(checksIndices: extraChecks.contains(.acceptedIndices))
+    stepInvariants = RaftStepInvariants(
+      nodes: trial.nodeCount, checksOlderEntries: extraChecks.contains(.olderEntries))
     appliedTo = Array(repeating: 0, count: trial.nodeCount + 1)
     restoredTo = appliedTo
     snapshotsAtBoot = appliedTo
@@ -114,7 +118,9 @@ final class RaftChecker: RunChecker, RaftStatuses {
       proposals.noteStepDown(of: node)
     }
     try statusChanged(node, before, fields)
+    let member = safety.members[NodeID(node).index]
     try safety.statusChanged(NodeID(node), to: RaftState(fields, of: node))
+    try stepInvariants.check(NodeID(node), from: member.isFresh ? nil : member.shown, in: safety)
     if !restartedStates.isEmpty { try restartedStates.removeValue(forKey: node)?.check(in: safety) }
   }
 
@@ -134,7 +140,7 @@ final class RaftChecker: RunChecker, RaftStatuses {
           ledger.apply(command)
           ledgers.append(ledger)
         }
-        if let identity { try proposals.check(applied: identity, at: index, by: node) }
+        if let identity { try proposals.check(applied: identity, at: index, term: term, by: node) }
       case .restored(let index, let snapshot):
         try safety.restored(NodeID(node), index: index)
         if index > snapshotsAtBoot[node] {

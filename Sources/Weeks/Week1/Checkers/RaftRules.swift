@@ -7,6 +7,7 @@ extension RaftSafety {
 
   mutating func checkElection(_ node: Int, from before: RaftState, to state: RaftState) throws(Violation) {
     try checkTerm(node, from: before, to: state)
+    try checkVoteStays(node, from: before, to: state)
     if state.vote >= 0, state.vote != before.vote || state.term != before.term {
       try checkVote(node, state)
     }
@@ -29,6 +30,17 @@ extension RaftSafety {
     throw Violation(
       .termNeverDecreases,
       seen: "The term of \(name(node)) decreased from \(before.term) to \(state.term).",
+      nodeIndices: [node])
+  }
+
+  private func checkVoteStays(_ node: Int, from before: RaftState, to state: RaftState) throws(Violation) {
+    guard before.vote >= 0, state.vote < 0, state.term == before.term else { return }
+    throw Violation(
+      .oneVotePerTerm.headed("A vote lasts for its term", rule: "A node keeps its vote until its term ends."),
+      seen: """
+        \(name(node)) voted for \(name(before.vote)) in term \(state.term), but now reports no vote in that \
+        term. It could vote again, for another candidate.
+        """,
       nodeIndices: [node])
   }
 

@@ -7,7 +7,8 @@ extension Requirement {
     .noProgressLeadershipTransferIsStuck, .oneMembershipChangeAtTime, .newLeaderCommitsBeforeChangingMembers,
     .changeAddsOrRemovesOneMember, .membersAreNodesOfCluster, .membershipMatchesLog, .statusReportsMembers,
     .discardedMembershipChangeIsRolledBack, .snapshotIncludesMembership, .removedLeaderStepsDown,
-    .noProgressMembershipDoesNotChange, .transferRequestsGetReplies, .leaderIsNotDisrupted, .transferIsFast,
+    .noProgressMembershipDoesNotChange, .transferRequestsGetReplies, .membershipRequestsGetReplies,
+    .leaderIsNotDisrupted, .transferIsFast,
     .preVoteComparesLogs, .membersApplyCommands, .removedNodeCanBeElected,
   ]
 
@@ -115,6 +116,12 @@ extension Requirement {
       While a majority can communicate, the leader must eventually accept a repeated membership request, \
       and replicate the change to every reachable member.
       """)
+
+  static let membershipRequestsGetReplies: Requirement = Requirement(
+    "membership-requests-get-replies", stage: "1F", title: "Membership requests get true replies",
+    source: "Raft thesis, 4.1",
+    sentence: "A leader replies to a membership request, and with `.accepted` only if it makes that change.",
+    advice: "If it cannot make the change now, it replies `.refused`, so that the administrator asks again.")
 
   static let transferRequestsGetReplies: Requirement = Requirement(
     "transfer-requests-get-replies", stage: "1F", kind: .progress, title: "Every client gets a reply",

@@ -125,7 +125,7 @@ extension Requirement {
     source: "Raft, 5.3",
     sentence: """
       When many proposals arrive at the same time, the leader must append and replicate each of them, \
-      and every node must apply them all within 5 s.
+      and every node must apply them all within 5 s per 20 proposals.
       """)
 
   static let noProgressDisruptiveNodeBlocksCommits: Requirement = Requirement(

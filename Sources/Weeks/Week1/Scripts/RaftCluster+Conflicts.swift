@@ -21,6 +21,26 @@ extension RaftCluster {
     trial.heal()
   }
 
+  /// An old leader returns with so many uncommitted entries that the new leader's snapshot ends among them. It may restart
+  /// right after it has installed that snapshot.
+  func installSnapshotOverConflict() throws {
+    let old = try awaitLeader()
+    trial.isolate([old])
+    try append(2 * RaftBounds.compactionEntries, at: old)
+    try burst(RaftBounds.compactionEntries + 8, among: trial.nodes.filter { $0 != old })
+    let restarts = trial.choices.chance(partsPerMillion: 500_000)
+    let installs = StatusCondition(field: RaftStatus.Field.snapshotIndex.rawValue, .changed)
+    let watch = trial.watch(Watch(.statusChanged, on: old, where: [installs])) { [unowned trial] hit, _ in
+      guard restarts, trial.takesFault(.crash) else { return }
+      trial.applyFirst(hit.effects.count)
+      trial.commandAlways(.crash(node: old))
+      trial.commandAlways(.boot(node: old))
+    }
+    trial.heal()
+    try agree(on: 2)
+    trial.unwatch(watch)
+  }
+
   /// Notes the situation when a follower's commit index jumps to the leader's snapshot while its last entry conflicts.
   /// A follower that has the snapshot's last entry need not install it, so there may be no `.restored` to look for.
   func observeSnapshotBeforeConflict() {

@@ -6,11 +6,10 @@ extension RaftCluster {
   ///
   /// A no-op hides the bug if it arrives together with the old entries. So there are more old entries than fit in a batch,
   /// and each follower is cut off from the leader after its first batch.
-  func playFigure8WithBacklog() throws {
-    let backlog = trial.choices.element(of: [1, 5, 20, 20, 70, 140, 300, 1_030])
+  func playFigure8(backlog: Int) throws {
     hasLongBacklog = backlog > 20
     if hasLongBacklog { trial.cancelHandOver() }
-    try overwriteReplicatedEntry(backlog: backlog)
+    try trial.withoutHandOver { try overwriteReplicatedEntry(backlog: backlog) }
     if !hasLongBacklog { try endScript() }
   }
 

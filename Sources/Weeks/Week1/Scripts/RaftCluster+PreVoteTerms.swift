@@ -26,4 +26,20 @@ extension RaftCluster {
     try agree(among: [old, survivor])
     try recover()
   }
+
+  /// Restarts the leader while a node that receives nothing asks for pre-votes faster than any election timeout. The others
+  /// grant them, so they never start an election if that resets their timers.
+  func electDespitePreVotes() throws {
+    let leader = try awaitLeader()
+    let deaf = trial.choices.element(of: trial.nodes.filter { $0 != leader })
+    let others = trial.nodes.filter { $0 != deaf }
+    for node in others { trial.command(.cut(from: node, to: deaf, true)) }
+    setClocks(of: [deaf], driftPartsPerMillion: 1_000_000)
+    trial.crash(leader)
+    trial.boot(leader)
+    try trial.pass(milliseconds: 1)
+    try awaitLeader(among: others)
+    setClocks(of: [deaf], driftPartsPerMillion: 0)
+    trial.heal()
+  }
 }

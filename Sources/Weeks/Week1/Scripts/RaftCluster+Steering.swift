@@ -1,8 +1,21 @@
 import LabKit
 import Runner
+import Workloads
 
 /// Building blocks of adaptive scripts. They require nothing, because a correct design may not follow them.
 extension RaftCluster {
+  /// Whether this run has another script than its scenario's usual one.
+  func plays(_ script: String, oneIn period: Int = 2) -> Bool {
+    guard Swarm(trial).shapeHas(script, oneIn: period) else { return false }
+    makeHandOverRare()
+    return true
+  }
+
+  /// Lets most runs finish their script, because its last steps are those that find bugs.
+  func makeHandOverRare() {
+    if !Swarm(trial).shapeHas("hand-over", oneIn: 4) { trial.cancelHandOver() }
+  }
+
   func setClocks(of nodes: [Int], driftPartsPerMillion drift: Int) {
     for node in nodes {
       trial.command(.setClock(node: node, driftPartsPerMillion: drift, wallOffsetMicroseconds: 0))

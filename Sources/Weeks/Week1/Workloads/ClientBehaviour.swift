@@ -38,7 +38,7 @@ extension ClientBehaviour {
     lostAnswersPartsPerMillion = swarm.rate("lost-replies", 50_000, or: 300_000)
     repeatedRequestsPartsPerMillion = swarm.rate("repeated-requests", 100_000, or: 500_000)
     startsAnywhere = swarm.setting("starts-anywhere", false, or: true)
-    if swarm.trial.isExtended { oneShotClients = swarm.setting("one-shot-clients", 1, or: 3) }
+    if swarm.shapeHas("has-one-shot-clients") { oneShotClients = swarm.setting("one-shot-clients", 1, or: 3) }
     if swarm.shapeHas("cold-keys") { coldKeys = swarm.names("cold-keys", ["a", "b", "c", "d", "e", "f"]) }
     hasOddValues = swarm.shapeHas("odd-values")
     // Without reads, nothing would show a wrong value.

@@ -36,7 +36,7 @@ extension KeyValueClients {
     startsOperations = false
     try finish(pool.clients)
     for key in 0..<behaviour.keys { try perform(.get(Self.key(key)), by: key % pool.clients.count) }
-    try checker.requireRepliesFromLeaders()
+    if cluster.extraChecks.contains(.clientReplies) { try checker.requireRepliesFromLeaders() }
     try checker.checkHistory()
     try cluster.checker.requireOutputs()
   }
@@ -68,20 +68,30 @@ extension KeyValueClients {
   func endFaults() throws { try cluster.endFaults() }
 
   func requireGoals() throws {
-    if trial.isComposed {
-      try finishAll()
-      try cluster.requireSettling()
-      startsOperations = true
-    }
+    try finishAll()
+    try cluster.requireSettling()
+    startsOperations = true
     try work(untilAnswered: 20)
     try readAllAndCheck()
   }
 
-  /// Repeats old writes before it reads every key, so that a lost session shows as well as a lost value.
   func audit() throws {
-    try checker.awaitRepliesFromLeaders(handlingReplies: handleEvents)
+    if cluster.extraChecks.contains(.clientReplies) {
+      try checker.awaitRepliesFromLeaders(handlingReplies: handleEvents)
+    }
     try trial.restartForAudit(trial.survivors)
     let leader = try cluster.awaitLeader()
+    if cluster.extraChecks.contains(.sessions) { try repeatOldWrites(at: leader) }
+    turn(0, to: leader)
+    for key in Set(checker.history.map(\.input.key)).sorted() {
+      open(.get(key), by: 0)
+      try finishAll()
+    }
+    try checker.checkHistory()
+  }
+
+  /// The reads that follow show a lost session as well as a lost value.
+  private func repeatOldWrites(at leader: Int) throws {
     let swaps = completedWrites.filter {
       if case .compareAndSet = $0.details.request.operation { true } else { false }
     }
@@ -90,11 +100,5 @@ extension KeyValueClients {
     }
     _ = try trial.advance(until: { repeated.allSatisfy(\.isAnswered) }, withinMilliseconds: 1_000)
     try handleEvents()
-    turn(0, to: leader)
-    for key in Set(checker.history.map(\.input.key)).sorted() {
-      open(.get(key), by: 0)
-      try finishAll()
-    }
-    try checker.checkHistory()
   }
 }

@@ -33,9 +33,9 @@ final class KeyValueClients: ClientWorkload {
   private var lastSeen: [String: String?] = [:]
   private var nextSession: UInt64 = 1
 
-  init(_ trial: Trial, _ behaviour: ClientBehaviour) {
+  init(_ trial: Trial, _ behaviour: ClientBehaviour, checking extraChecks: Set<ExtraCheck> = []) {
     self.behaviour = behaviour
-    cluster = RaftCluster(trial, in: .keyValueService)
+    cluster = RaftCluster(trial, in: .keyValueService, checking: extraChecks)
     pool = ClientPool(trial, clients: 0, order: .byRequest)
     checker = KeyValueChecker(cluster.checker, pool: pool)
     pool.losesReply = { [unowned self] in

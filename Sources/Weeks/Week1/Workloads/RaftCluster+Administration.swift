@@ -95,11 +95,13 @@ extension RaftCluster {
   private func change(
     _ request: AdminRequest, _ description: Text, at members: [Int], to wanted: [Int], _ reachable: [Int]
   ) throws {
+    var requests: [SentRequest] = []
     try insist(
       until: { reachable.allSatisfy { self.members($0) == wanted } }, everyMilliseconds: 200,
-      { if let leader = leader(among: members) { administer(request, at: leader) } },
+      { if let leader = leader(among: members) { requests.append(administer(request, at: leader)) } },
       otherwise: { checker.unfinished(request, description, toward: wanted, reachable: reachable) })
     try agree(among: reachable)
+    if extraChecks.contains(.membershipReplies) { try checker.requireReply(toOneOf: requests) }
   }
 
   /// Waits until the leader of the newest term and all of its members have agreed on a new command, and returns it.

@@ -7,6 +7,17 @@ import Workloads
 extension RaftCluster {
   private static let commandBytes: Int = 4_096
 
+  /// Requires a command's payload to reach every follower. An output has only the command's id, so this counts bytes.
+  func requireWholePayload() throws {
+    let size = Swarm(trial).shape("payload-bytes", Self.commandBytes, in: 1...100_000)
+    let leader = try awaitLeader()
+    let earlierBytes = trial.bytesSent
+    trial.weighMessages()
+    let command = propose(to: leader, payload: LargeValue(trial, size: size, named: "a large command").bytes)
+    try checker.requireLargeCommand(command, bytes: size, at: leader)
+    try checker.requirePayload(ofBytes: size, from: leader, beyond: earlierBytes)
+  }
+
   /// Requires the leader to stop sending a command once every follower has it.
   func requireNoResending() throws {
     try trial.endScript()
@@ -44,5 +55,36 @@ extension RaftCluster {
     }
     try agree()
     try checker.requireSnapshot(at: away, from: leader, replacing: commands)
+  }
+
+  /// Requires the ids of compacted commands to leave the disks too.
+  ///
+  /// A disk grows and shrinks with every compaction, so this compares its largest size before with its smallest afterwards.
+  func requireDiscardedIDs() throws {
+    let value = LargeValue(trial, size: 2_800, named: "the entries that it has compacted")
+    let ids = value.numbers
+    let before = try diskSizesDuringCompaction()
+    for start in stride(from: 0, to: ids.count, by: 40) {
+      let leader = try awaitLeader()
+      for id in ids[start...].prefix(40) { propose(id: UInt64(id), to: leader) }
+      try agree()
+    }
+    let after = try diskSizesDuringCompaction()
+    // Commands that a change of leader has lost were never compacted.
+    guard ids.allSatisfy({ checker.indices[UInt64($0)] != nil }) else { return }
+    for node in trial.nodes {
+      let growth = (after.map { $0[node] }.min() ?? 0) - (before.map { $0[node] }.max() ?? 0)
+      try checker.requireGrowth(growth, onDiskOf: node, below: value.size, commands: ids.count)
+    }
+  }
+
+  /// Weighs the disks several times, during more commands than any node may keep.
+  private func diskSizesDuringCompaction() throws -> [[Int]] {
+    let samples = 5
+    return try (0..<samples).map { _ in
+      try burst(RaftBounds.mostAppliedEntries / samples + 1)
+      try trial.weighDisks()
+      return trial.bytesOnDisk
+    }
   }
 }

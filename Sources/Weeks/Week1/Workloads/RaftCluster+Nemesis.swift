@@ -20,7 +20,7 @@ extension RaftCluster {
     nemesis.didRestartWithDelayedMessages = { node in
       if self.leader(among: nodes) == node { self.favourInNextElection(node) }
     }
-    if trial.isComposed, nemesis.disturbsNetwork {
+    if swarm.shapeHas("partial-partitions"), nemesis.disturbsNetwork {
       nemesis.add("partial-partition") { [unowned self] _ in cutRandomLinks() }
     }
     return nemesis
@@ -103,7 +103,8 @@ extension RaftCluster {
       }
       if stage == .administration { administerAtRandom(swarm) }
       if asksAnyNode {
-        try checker.requireReply(toProposal: proposeForReply(to: trial.choices.next(in: trial.nodes)))
+        let request = proposeForReply(to: trial.choices.next(in: trial.nodes))
+        if extraChecks.contains(.proposalReplies) { try checker.requireReply(toProposal: request) }
       }
       try trial.advance(milliseconds: milliseconds * slowness)
     }

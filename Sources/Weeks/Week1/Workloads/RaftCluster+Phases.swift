@@ -41,30 +41,27 @@ extension RaftCluster {
   }
 
   func requireGoals() throws {
-    guard trial.handOver != nil else {
-      if stage == .leaderElection { return try requireProgress(commands: 0) }
-      if trial.isComposed { try requireSettling() }
-      return try agree(on: 2)
-    }
-    // The script's own checks were skipped, so all those of the stage take their place.
-    try requireSettling()
+    if trial.hasRandomFaults { try requireSettling() }
     try requireProgress(commands: 2)
-    if stage != .leaderElection { try requireAnswers() }
-    if stage == .logCompaction { try checker.requireCompactLogs() }
+    if extraChecks.contains(.proposalReplies) { try requireAnswers() }
+    if extraChecks.contains(.discarding) { try checker.requireCompactLogs() }
   }
 
   /// Each node's state is checked when it restarts, and it must apply every entry again before it can apply a new one.
   func audit() throws {
-    let swarm = Swarm(trial)
-    let isWhole = trial.lostNodes.isEmpty && !hasLongBacklog
-    if checksResending, isWhole, swarm.samples("resending", oneIn: 4) { try requireNoResending() }
+    if samples(.resending, "resending", oneIn: 4) { try requireNoResending() }
     guard stage.isDurable else { return }
     try trial.restartForAudit(trial.survivors)
     if !hasLongBacklog { try requireProgress(commands: 1) }
-    if checksMembershipChange, isWhole, swarm.samples("change", oneIn: 4) { try requireMembershipChange() }
-    if stage == .logCompaction, isWhole, swarm.samples("discarding", oneIn: 8) {
-      try requireDiscardedEntries()
-    }
+    if samples(.membershipChange, "change", oneIn: 4) { try requireMembershipChange() }
+    if samples(.discarding, "discarding", oneIn: 8) { try requireDiscardedEntries() }
+    if samples(.discarding, "discarded-ids", oneIn: 8) { try requireDiscardedIDs() }
+  }
+
+  /// Whether this run ends with a check that needs all nodes.
+  private func samples(_ check: ExtraCheck, _ name: String, oneIn period: Int) -> Bool {
+    let isWhole = trial.lostNodes.isEmpty && !hasLongBacklog
+    return extraChecks.contains(check) && isWhole && Swarm(trial).samples(name, oneIn: period)
   }
 
   private func requireProgress(commands: Int) throws {

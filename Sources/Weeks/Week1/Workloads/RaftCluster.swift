@@ -9,24 +9,26 @@ final class RaftCluster: Workload, RaftStatuses {
   let trial: Trial
   let stage: RaftStage
   let checker: RaftChecker
+  let extraChecks: Set<ExtraCheck>
   /// Whether a membership change or a leadership transfer was requested.
   var isAdministered: Bool = false
   /// Whether a follower lacks so many entries that the handout sets no time for catching up.
   var hasLongBacklog: Bool = false
-  /// Whether the audit checks that entries are not sent again.
-  var checksResending: Bool = false
-  /// Whether the audit requires a membership change, because the script allows all of its own to be refused.
-  var checksMembershipChange: Bool = false
   private let startsNodes: Bool
   private var nextCommand: UInt64 = 1
 
   /// Creates a cluster. Without `startsNodes`, the script boots the nodes itself.
-  init(_ trial: Trial, in stage: RaftStage, replicatesLedger: Bool = false, startsNodes: Bool = true) {
+  init(
+    _ trial: Trial, in stage: RaftStage, checking extraChecks: Set<ExtraCheck> = [],
+    replicatesLedger: Bool = false, startsNodes: Bool = true
+  ) {
+    self.extraChecks = extraChecks
     self.trial = trial
     self.stage = stage
     self.startsNodes = startsNodes
     checker = RaftChecker(
-      trial, isDurable: stage.isDurable, replicatesLedger: replicatesLedger || stage == .logCompaction)
+      trial, isDurable: stage.isDurable, replicatesLedger: replicatesLedger || stage == .logCompaction,
+      extraChecks: extraChecks)
   }
 
   var invariants: [Invariant] { [Invariant(.outcomes, checker.check)] }
@@ -34,10 +36,8 @@ final class RaftCluster: Workload, RaftStatuses {
   /// Shrinking may remove a boot, because a failure often needs only some of the nodes.
   func start() { if startsNodes { trial.boot(trial.nodes) } }
 
-  /// By how much a composed seed stretches the time between faults, so that a design with long timeouts gets elections too.
-  var slowness: Int {
-    trial.isComposed ? min(4, max(1, (checker.firstElectionMilliseconds ?? trial.nowMilliseconds) / 300)) : 1
-  }
+  /// By how much the time between random faults is stretched, so that a design with long timeouts gets elections too.
+  var slowness: Int { min(4, max(1, (checker.firstElectionMilliseconds ?? trial.nowMilliseconds) / 300)) }
 
   func hasApplied(_ node: Int, _ command: UInt64) -> Bool { checker.hasApplied(node, command) }
 
@@ -46,15 +46,20 @@ final class RaftCluster: Workload, RaftStatuses {
   /// Proposes one command to a node and returns its id.
   @discardableResult
   func propose(to node: Int, payload: [UInt8] = [], afterMilliseconds delay: Int = 0) -> UInt64 {
-    let id = nextCommand
+    let command = newCommand(payload: payload)
     trial.note(operation: "propose")
-    _ = send(payload, to: node, afterMilliseconds: delay, isStep: true)
-    return id
+    _ = send(command, to: node, afterMilliseconds: delay, isStep: true)
+    return command.id
+  }
+
+  /// Proposes a command with an id that the script has drawn.
+  func propose(id: UInt64, to node: Int) {
+    _ = send(Command(id: id), to: node, afterMilliseconds: 0, isStep: true)
   }
 
   /// Proposes a command that shrinking keeps, because a check needs its reply.
   func proposeForReply(to node: Int) -> SentRequest {
-    send([], to: node, afterMilliseconds: 0, isStep: false)
+    send(newCommand(), to: node, afterMilliseconds: 0, isStep: false)
   }
 
   /// Proposes commands to every node that considers itself leader.
@@ -64,11 +69,14 @@ final class RaftCluster: Workload, RaftStatuses {
     }
   }
 
-  private func send(_ payload: [UInt8], to node: Int, afterMilliseconds delay: Int, isStep: Bool)
+  private func newCommand(payload: [UInt8] = []) -> Command {
+    defer { nextCommand += 1 }
+    return Command(id: nextCommand, payload: payload)
+  }
+
+  private func send(_ command: Command, to node: Int, afterMilliseconds delay: Int, isStep: Bool)
     -> SentRequest
   {
-    let command = Command(id: nextCommand, payload: payload)
-    nextCommand += 1
     let request = trial.send(
       RaftRequest.propose(command), to: node, afterMicroseconds: delay * 1_000, isStep: isStep)
     checker.proposals.add(command.id, to: node, request: request.number)
