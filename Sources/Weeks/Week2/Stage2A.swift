@@ -14,8 +14,8 @@ extension Stage {
 
   private static let lamport = Scenario(
     "2A.lamport", "Lamport clocks with message loss, reordering and crashes", points: 2,
-    bound: "every cause has a smaller timestamp than its effect", program: "lamport",
-    clusterSizes: [3, 4, 5], recovers: false
+    bound: "every cause has a smaller timestamp than its effect", seeds: 32, program: "lamport",
+    clusterSizes: [3, 4, 5], fullSeeds: FullSeeds(handsOver: false), recovers: false
   ) { trial in
     let run = ClockRun(trial, checking: .lamport)
     trial.setAllLinks(stormyLinks)
@@ -23,7 +23,6 @@ extension Stage {
   } script: { _, run in
     try run.live(.init(hasCrashes: true))
   }
-  .composed(oneIn: 8)
 
   /// Messages are lost, doubled, and overtake each other.
   private static let stormyLinks = LinkProfile(
@@ -33,8 +32,9 @@ extension Stage {
 
   private static let vector = Scenario(
     "2A.vector", "vector clocks distinguish before, after and concurrent", points: 2,
-    bound: "every pair of timestamps compares correctly", program: "vector", clusterSizes: [3, 4, 5],
-    recovers: false,
+    bound: "every pair of timestamps compares correctly", seeds: 32, program: "vector",
+    clusterSizes: [3, 4, 5],
+    fullSeeds: nil, recovers: false,
     workload: { ClockRun($0) },
     script: { trial, run in
       try run.live()
@@ -43,28 +43,28 @@ extension Stage {
 
   private static let storm = Scenario(
     "2A.storm", "vector clocks with message loss, reordering and crashes", points: 1,
-    bound: "every pair of timestamps compares correctly", program: "vector", clusterSizes: [3, 4, 5],
-    recovers: false
+    bound: "every pair of timestamps compares correctly", seeds: 48, program: "vector",
+    clusterSizes: [3, 4, 5],
+    fullSeeds: FullSeeds(handsOver: false, clusterSizes: [2, 4, 6, 12]), recovers: false
   ) { trial in
     let run = ClockRun(trial)
     let swarm = Swarm(trial)
     trial.setAllLinks(swarm.setting("links", stormyLinks, or: swarm.link()))
     return run
   } script: { trial, run in
-    try run.live(.init(hasCrashes: true), rounds: trial.isExtended ? 90 : 30)
+    try run.live(.init(hasCrashes: true), rounds: Swarm(trial).shape("rounds", 30, in: 30...120))
     guard run.checker.events.contains(where: { $0.process.boot > 1 }) else {
       throw NotExercised("no node had an event after a restart")
     }
     try trial.always(run.checker.requireOrders)
-    if trial.isComposed { try run.checker.requireMerges() }
+    try run.checker.requireMerges()
   }
-  .extended(oneIn: 8, clusterSizes: [2, 6, 12])
-  .composed(oneIn: 8)
 
   private static let merge = Scenario(
     "2A.merge", "a merged vector clock covers the events of both inputs", points: 1,
-    bound: "every pair of timestamps compares correctly", program: "vector", clusterSizes: [3, 4, 5],
-    recovers: false,
+    bound: "every pair of timestamps compares correctly", seeds: 48, program: "vector",
+    clusterSizes: [3, 4, 5],
+    fullSeeds: nil, recovers: false,
     workload: { ClockRun($0) },
     script: { _, run in
       try run.live()
@@ -77,8 +77,9 @@ extension Stage {
 
   private static let servers = Scenario(
     "2A.servers", "hybrid clocks on three servers with clock skew", points: 1,
-    bound: "one wall clock is \(offsets[1]) ms fast, another \(-offsets[2]) ms slow", program: "hybrid",
-    clusterSizes: [3], recovers: false,
+    bound: "one wall clock is \(offsets[1]) ms fast, another \(-offsets[2]) ms slow", seeds: 32,
+    program: "hybrid",
+    clusterSizes: [3], fullSeeds: nil, recovers: false,
     workload: { ClockRun($0, checking: .hybrid()) },
     script: { trial, run in
       for (node, offset) in zip(trial.nodes, offsets) {
@@ -90,8 +91,9 @@ extension Stage {
 
   private static let synchronised = Scenario(
     "2A.close", "hybrid clocks stay close to synchronized wall clocks", points: 2,
-    bound: "at most \(ClockBounds.synchronisedMilliseconds) ms from the wall clock", program: "hybrid",
-    clusterSizes: [3, 4, 5], recovers: false
+    bound: "at most \(ClockBounds.synchronisedMilliseconds) ms from the wall clock", seeds: 48,
+    program: "hybrid",
+    clusterSizes: [3, 4, 5], fullSeeds: nil, recovers: false
   ) { trial in
     let run = ClockRun(trial, checking: .hybrid(maxAheadMilliseconds: ClockBounds.synchronisedMilliseconds))
     trial.setAllLinks(stormyLinks)
@@ -107,8 +109,8 @@ extension Stage {
 
   private static let jump = Scenario(
     "2A.jump", "hybrid clocks when wall clocks jump forward and backward", points: 1,
-    bound: "wall clocks are off by up to \(ClockBounds.jumpMilliseconds) ms", program: "hybrid",
-    clusterSizes: [3, 4, 5], recovers: false
+    bound: "wall clocks are off by up to \(Swarm.maxClockOffsetDays) days", program: "hybrid",
+    clusterSizes: [3, 4, 5], fullSeeds: FullSeeds(handsOver: false), recovers: false
   ) { trial in
     let run = ClockRun(trial, checking: .hybrid())
     if Swarm(trial).shapeHas("stormy") { trial.setAllLinks(stormyLinks) }
@@ -126,5 +128,4 @@ extension Stage {
     }
     try run.checker.requireHybridOrders()
   }
-  .composed(oneIn: 8)
 }

@@ -14,28 +14,25 @@ extension Stage {
   private static let owner = Scenario(
     "2B.owner", "every key has one owner as nodes join and leave", points: 1,
     bound: "the owner is first in the key's preference list", program: "placement", clusterSizes: [1],
-    recovers: false,
+    fullSeeds: FullSeeds(handsOver: false), recovers: false,
     workload: { PlacementRun($0, keys: 50) }
   ) { trial, run in
     _ = (try run.owners(), try run.lists(1))
     var servers = run.servers(8)
     try run.add(servers[0])
     // Removing a node that is not present must change nothing.
-    if trial.isExtended { try run.remove(servers[1]) }
+    if Swarm(trial).shapeHas("absent-node") { try run.remove(servers[1]) }
     for _ in 0..<6 {
       servers = trial.choices.shuffled(servers)
       let isThere = run.members().contains(servers[0])
       if isThere, run.members().count > 1 { try run.remove(servers[0]) } else { try run.add(servers[0]) }
       try run.requireOwnerFirst()
     }
-    guard trial.isComposed else { return }
     for server in run.members() { try run.remove(server) }
     _ = (try run.owners(), try run.lists(1))
     try run.add(Array(servers.prefix(2)))
     try run.requireOwnerFirst()
   }
-  .extended(oneIn: 10)
-  .composed()
 
   // MARK: Balance
 
@@ -43,7 +40,7 @@ extension Stage {
     "2B.balance",
     "\(PlacementBounds.balancedKeys) keys are spread evenly over \(PlacementBounds.balancedNodes) nodes",
     points: 3, bound: "each node owns at most \(PlacementBounds.mostKeysPercent) % of the mean key count",
-    program: "placement", clusterSizes: [1], recovers: false,
+    seeds: 32, program: "placement", clusterSizes: [1], fullSeeds: nil, recovers: false,
     workload: { PlacementRun($0, keys: PlacementBounds.balancedKeys) },
     script: { trial, run in
       try run.add(run.servers(PlacementBounds.balancedNodes))
@@ -63,8 +60,8 @@ extension Stage {
     bound: """
       each node owns \(PlacementBounds.weightedPercent.lowerBound) to \
       \(PlacementBounds.weightedPercent.upperBound) % of its fair share
-      """, program: "placement",
-    clusterSizes: [1], recovers: false,
+      """, seeds: 48, program: "placement",
+    clusterSizes: [1], fullSeeds: nil, recovers: false,
     workload: { PlacementRun($0, keys: 2_000) },
     script: { _, run in
       let servers = run.servers(6)
@@ -95,7 +92,7 @@ extension Stage {
       the new node owns \(PlacementBounds.movedPercent.lowerBound) to \
       \(PlacementBounds.movedPercent.upperBound) % of its fair share
       """, program: "placement",
-    clusterSizes: [1], recovers: false,
+    clusterSizes: [1], fullSeeds: nil, recovers: false,
     workload: { PlacementRun($0, keys: 600) },
     script: { trial, run in
       let servers = run.servers(trial.choices.next(in: 8...11))
@@ -113,11 +110,11 @@ extension Stage {
 
   private static let leave = Scenario(
     "2B.leave", "when a node leaves, only its keys move", points: 2,
-    bound: "adding the node back restores the same placement", seeds: 60, program: "placement",
-    clusterSizes: [1], recovers: false,
+    bound: "adding the node back restores the same placement", seeds: 32, program: "placement",
+    clusterSizes: [1], fullSeeds: FullSeeds(handsOver: false), recovers: false,
     workload: { PlacementRun($0, keys: 300) }
   ) { trial, run in
-    let servers = run.servers(trial.choices.next(in: 5...9))
+    let servers = run.servers(Swarm(trial).shape("nodes", trial.choices.next(in: 5...9), in: 5...30))
     try run.add(servers)
     let whole = try run.lists(3)
     var before = whole
@@ -130,62 +127,61 @@ extension Stage {
     try run.add(Array(servers.prefix(2)))
     try run.checker.requireRestored(run.lists(3), to: whole, rejoining: Array(servers.prefix(2)))
   }
-  .composed()
 
   // MARK: Replicas
 
   private static let list = Scenario(
     "2B.list", "replicas are placed on distinct nodes", points: 1,
     bound: "the requested number of nodes, or all if there are fewer",
-    program: "placement", clusterSizes: [1], recovers: false,
+    seeds: 48, program: "placement", clusterSizes: [1], fullSeeds: FullSeeds(handsOver: false),
+    recovers: false,
     workload: { PlacementRun($0, keys: 50) }
   ) { trial, run in
-    for (number, server) in run.servers(6).enumerated() {
-      try run.add(server, weight: trial.isExtended ? trial.choices.next(in: 1...4) : 1)
-      let count = trial.choices.next(in: 1...5)
+    let servers = run.servers(Swarm(trial).shape("nodes", 6, in: 2...20))
+    for (number, server) in servers.enumerated() {
+      try run.add([server])
+      let count = trial.choices.next(in: 1...servers.count - 1)
       let lists = try run.lists(count)
       // A longer list goes on where a shorter one ends.
       let longer = try run.lists(count + 2)
       try run.checker.requirePrefixes(lists, of: longer, count: count, ringSize: number + 1)
     }
   }
-  .extended(oneIn: 10)
 
   // MARK: The same everywhere
 
   private static let order = Scenario(
     "2B.order", "placement does not depend on the order nodes were added in", points: 1,
     bound: "all preference lists are identical",
-    seeds: 60, program: "placement", clusterSizes: [2], recovers: false,
+    seeds: 32, program: "placement", clusterSizes: [2], fullSeeds: FullSeeds(handsOver: false),
+    recovers: false,
     workload: { PlacementRun($0, keys: 150) }
   ) { _, run in
     try run.buildAlike(run.servers(5))
   }
-  .composed()
 
   private static let processes = Scenario(
     "2B.processes", "every process computes the same placement", points: 1,
-    bound: "all preference lists are identical", seeds: 60, program: "placement",
-    clusterSizes: [2, 3], isScattered: true, recovers: false,
+    bound: "all preference lists are identical", seeds: 32, program: "placement",
+    clusterSizes: [2, 3], isScattered: true, fullSeeds: FullSeeds(handsOver: false), recovers: false,
     workload: { PlacementRun($0, keys: 150) }
   ) { _, run in
     try run.buildAlike(run.servers(5))
   }
-  .composed()
 
   private static let collisions = Scenario(
     "2B.collisions", "virtual nodes collide under a small hash range", points: 1,
-    bound: "hashes have only \(PlacementBounds.collidingBits) bits", seeds: 60, program: "placement",
-    clusterSizes: [2], recovers: false
+    bound: "hashes have only \(PlacementBounds.collidingBits) bits", program: "placement",
+    clusterSizes: [2], fullSeeds: FullSeeds(handsOver: false), recovers: false
   ) { trial in
     let run = PlacementRun(
       trial, keys: 150, hash: PlacementHash(seed: trial.choices.next(), bits: PlacementBounds.collidingBits))
     return run
   } script: { trial, run in
     let bits = PlacementBounds.collidingBits
-    let servers = run.servers(trial.isExtended ? 8 : 4)
+    let servers = run.servers(Swarm(trial).shape("nodes", 4, or: 8, 8))
     let lists = try run.buildAlike(servers)
-    if trial.isExtended { try run.requireOwnerFirst() }
+    try run.requireOwnerFirst()
     let gone = servers[trial.choices.next(in: 0...3)]
     try run.remove(gone)
     try run.checker.requireMinimalMovement(from: lists, to: run.lists(servers.count), removing: gone)
@@ -196,8 +192,6 @@ extension Stage {
       throw run.checker.ignoredHashFunction()
     }
   }
-  .extended(oneIn: 5)
-  .composed()
 
   /// How many keys each server owns.
   private static func counts(_ owners: [Int]) -> [Int: Int] {

@@ -12,16 +12,12 @@ extension Stage {
 
   private static let calm = Scenario(
     "2C.calm", "any node can read and write any key", points: 3,
-    bound: "each request succeeds within \(StoreBounds.successMilliseconds) ms", seeds: 40, program: "store",
-    clusterSizes: [3, 5, 7], recovers: false,
-    workload: { StoreClients($0) }
-  ) { trial, clients in
-    // Students pass this scenario before their requests have timeouts.
-    trial.cancelHandOver()
-    if trial.isExtended, !trial.isComposed {
-      clients.manyKeys = try ManyKeys.requireUnusualKeysAfterRestart(trial)
-      return
+    bound: "each request succeeds within \(StoreBounds.successMilliseconds) ms", seeds: 32, program: "store",
+    clusterSizes: [3, 5, 7], fullSeeds: FullSeeds(handsOver: false, clusterSizes: [3, 4, 7]), recovers: false,
+    workload: {
+      StoreClients($0, topics: [.partitioning, .concurrentRequests, .unusualKeys, .unusualValues])
     }
+  ) { trial, clients in
     try clients.requireOnePlacement()
     for round in 0..<6 {
       let key = round % 3
@@ -33,13 +29,13 @@ extension Stage {
       }
     }
     try clients.close()
+    let count = Swarm(trial).shape("many-keys", 0, in: 0...300)
+    if count > 0 { clients.manyKeys = try ManyKeys.requireUnusualKeysAfterRestart(trial, count: count) }
   }
-  .extended(oneIn: 26, clusterSizes: [3, 4])
-  .composed()
 
   private static let lag = Scenario(
     "2C.lag", "requests do not wait for a replica that lags by seconds", points: 3,
-    bound: "each request succeeds within \(StoreBounds.successMilliseconds) ms", seeds: 32, program: "store",
+    bound: "each request succeeds within \(StoreBounds.successMilliseconds) ms", seeds: 16, program: "store",
     clusterSizes: [3, 5], recovers: false,
     workload: { StoreClients($0, StoreBehaviour(keys: 2, quorums: [(2, 2), (1, 1)])) }
   ) { trial, clients in
@@ -60,15 +56,16 @@ extension Stage {
     }
     try clients.close()
   }
-  .composed()
 
   private static let quorum = Scenario(
     "2C.quorum", "each request sets its own R or W, counted in replicas", points: 4,
     bound: "no request succeeds with too few replicas", seeds: 48, program: "store", clusterSizes: [2, 3, 5],
-    recovers: false,
-    workload: { StoreClients($0, StoreBehaviour(keys: 2)) }
+    fullSeeds: FullSeeds(clusterSizes: [2, 3, 4, 6]), recovers: false,
+    workload: { StoreClients($0, StoreBehaviour(keys: 2), topics: [.partitioning]) }
   ) { trial, clients in
-    if trial.isExtended { return try clients.requireTimeoutUnderLoad() }
+    if trial.nodeCount > 2, Swarm(trial).choosesScript("timeout-under-load", oneIn: 4) {
+      return try clients.requireTimeoutUnderLoad()
+    }
     for round in 0..<4 {
       let key = round % 2
       let holders = try clients.locate(clients.name(of: key), askingNode: 1)
@@ -92,36 +89,40 @@ extension Stage {
     }
     try clients.close()
   }
-  .extended(oneIn: 16, clusterSizes: [3, 4, 6])
-  .composed()
 
   private static let overlap = Scenario(
     "2C.overlap", "R + W > N: reads see the latest write despite loss and delay", points: 3,
-    seeds: 56, program: "store", clusterSizes: [3, 5], recovers: false
+    seeds: 48, program: "store", clusterSizes: [3, 5], recovers: false
   ) { trial in
     let clients = StoreClients(
-      trial, StoreBehaviour(quorums: [(1, 3), (2, 2), (3, 1)], restMilliseconds: 0...20))
+      trial, StoreBehaviour(quorums: [(1, 3), (2, 2), (3, 1)], restMilliseconds: 0...20),
+      topics: [.quorumSizes, .wrongClocks])
     trial.setAllLinks(.harsh)
     return clients
   } script: { trial, clients in
+    let maxOffset = Swarm(trial).clockOffsetMilliseconds * 1_000
     for _ in 0..<6 {
       // Whoever takes the newest for the one with the latest time loses writes, and who measures time by such a clock has none.
       for node in trial.nodes {
-        let offset = trial.choices.next(in: -5_000_000...5_000_000)
+        let offset = trial.choices.next(in: -maxOffset...maxOffset)
         trial.command(.setClock(node: node, driftPartsPerMillion: 0, wallOffsetMicroseconds: offset))
       }
       try clients.work(milliseconds: 1_000)
     }
     try clients.closeInCalm()
   }
-  .composed()
 
   private static let crash = Scenario(
-    "2C.crash", "nodes crash between two effects and restart", points: 3, seeds: 80, program: "store",
-    clusterSizes: [3, 5], recovers: false,
-    workload: { StoreClients($0, StoreBehaviour(keys: 2, quorums: [(2, 2), (1, 3)])) }
+    "2C.crash", "nodes crash between two effects and restart", points: 3, program: "store",
+    clusterSizes: [3, 5], fullSeeds: FullSeeds(clusterSizes: [3, 4, 6]), recovers: false,
+    workload: {
+      StoreClients(
+        $0, StoreBehaviour(keys: 2, quorums: [(2, 2), (1, 3)]), topics: [.quorumSizes, .unusualKeys])
+    }
   ) { trial, clients in
-    if trial.isExtended { return try clients.writeWhileSecondReplicaCrashes() }
+    if Swarm(trial).choosesScript("second-replica-crashes", oneIn: 4) {
+      return try clients.writeWhileSecondReplicaCrashes()
+    }
     for round in 0..<8 {
       let (key, client) = (round % 2, trial.choices.next(in: 0...3))
       let holders = trial.choices.shuffled(try clients.locate(clients.name(of: key), askingNode: 1))
@@ -156,15 +157,15 @@ extension Stage {
     try clients.writeBeforeLateAnswers()
     try clients.closeInCalm()
   }
-  .extended(oneIn: 16, clusterSizes: [3, 4, 6])
   .reaching("a coordinator restarts during a write, and delayed messages reach it during its next write")
-  .composed()
 
   private static let lost = Scenario(
     "2C.lost", "acknowledged writes survive permanent loss of W - 1 replicas", points: 3,
-    bound: "each read succeeds within \(StoreBounds.successMilliseconds) ms", seeds: 48, program: "store",
+    bound: "each read succeeds within \(StoreBounds.successMilliseconds) ms", seeds: 32, program: "store",
     clusterSizes: [3, 5], recovers: false,
-    workload: { StoreClients($0, StoreBehaviour(keys: 2, quorums: [(2, 2), (3, 1)])) }
+    workload: {
+      StoreClients($0, StoreBehaviour(keys: 2, quorums: [(2, 2), (3, 1)]), topics: [.partitioning])
+    }
   ) { trial, clients in
     trial.setAllLinks(.lossy)
     try clients.work(milliseconds: 1_500)
@@ -194,17 +195,16 @@ extension Stage {
     trial.crash(second)
     clients.reachable.removeAll { $0 == second }
     for node in clients.reachable { try clients.requireRead(1, by: 1, through: node, nodes: 1) }
-    if trial.isComposed { try clients.requireWrite(1, by: 1, quorum: 1, nodes: 1) }
+    try clients.requireWrite(1, by: 1, quorum: 1, nodes: 1)
     try clients.checker.checkHistories()
   }
   .reaching("a node stops permanently right after it replies to a client")
-  .composed()
 
   private static let partition = Scenario(
     "2C.partition", "in a partition, only the side with a quorum serves requests", points: 3,
-    bound: "each request succeeds within \(StoreBounds.successMilliseconds) ms", seeds: 40, program: "store",
+    bound: "each request succeeds within \(StoreBounds.successMilliseconds) ms", seeds: 32, program: "store",
     clusterSizes: [3, 5], recovers: false,
-    workload: { StoreClients($0, StoreBehaviour(keys: 2)) }
+    workload: { StoreClients($0, StoreBehaviour(keys: 2), topics: [.partitioning]) }
   ) { trial, clients in
     for _ in 0..<3 {
       try clients.work(milliseconds: 300)
@@ -231,21 +231,19 @@ extension Stage {
     }
     try trial.always { try clients.close() }
   }
-  .composed()
 
   private static let chaos = Scenario(
-    "2C.chaos", "all faults combined", points: 3, seeds: 84, program: "store", clusterSizes: [3, 5],
-    recovers: false
+    "2C.chaos", "all faults combined", points: 3, program: "store", clusterSizes: [3, 5],
+    fullSeeds: FullSeeds(handsOver: false, lastingFaultsOneIn: 2, clusterSizes: [3, 4, 5, 6]), recovers: false
   ) { trial in
     let swarm = Swarm(trial)
     let clients = StoreClients(
-      trial, StoreBehaviour(swarm, concurrency: .lastWriterWins).toleratingLostNode(in: swarm))
+      trial, StoreBehaviour(swarm, concurrency: .lastWriterWins).toleratingLostNode(in: swarm),
+      topics: [.quorumSizes, .concurrentRequests, .wrongClocks])
     return clients
   } script: { trial, clients in
     try clients.endureFaults(rounds: 11, expendable: Array(trial.nodes))
   }
-  .extended(oneIn: 7, clusterSizes: [3, 4, 6])
-  .composed(oneIn: 2)
 }
 
 extension Trial {

@@ -12,14 +12,15 @@ extension Stage {
 
   private static let siblings = Scenario(
     "2D.siblings", "concurrent writes stay siblings until a write merges them", points: 3,
-    bound: "a read returns all siblings and nothing else", seeds: 40, program: "store", clusterSizes: [3, 5],
-    recovers: false
+    bound: "a read returns all siblings and nothing else", seeds: 32, program: "store", clusterSizes: [3, 5],
+    fullSeeds: FullSeeds(clusterSizes: [3, 4, 6]), recovers: false
   ) { trial in
-    let count = trial.isExtended ? 24 : 4
-    let clients = StoreClients(trial, StoreBehaviour(clients: count, keys: 1, concurrency: .siblings))
-    return clients
+    let count = Swarm(trial).shape("clients", 4, in: 4...120)
+    return StoreClients(
+      trial, StoreBehaviour(clients: count, keys: 1, concurrency: .siblings), topics: [.unusualValues])
   } script: { trial, clients in
     let count = clients.behaviour.clients
+    if count > 12 { return try clients.requireSiblingOfEveryClient() }
     for _ in 0..<4 {
       let writers = trial.choices.shuffled(Array(0..<count)).prefix(trial.choices.next(in: 2...count))
       for writer in writers { try clients.requireRead(0, by: writer) }
@@ -33,17 +34,15 @@ extension Stage {
     }
     try clients.close()
   }
-  .extended(oneIn: 16, clusterSizes: [4, 6])
-  .composed()
 
   private static let coordinator = Scenario(
     "2D.coordinator", "concurrent writes through the same coordinator", points: 2,
     bound: "a read returns all siblings and nothing else",
-    seeds: 40, program: "store", clusterSizes: [3], recovers: false,
-    workload: { StoreClients($0, StoreBehaviour(keys: 1, concurrency: .siblings)) }
+    seeds: 16, program: "store", clusterSizes: [3], recovers: false,
+    workload: { StoreClients($0, StoreBehaviour(keys: 1, concurrency: .siblings), topics: [.unusualValues]) }
   ) { trial, clients in
     let node = trial.choices.element(of: Array(trial.nodes))
-    for _ in 0..<24 {
+    for _ in 0..<Swarm(trial).shape("operations", 24, in: 1...600) {
       let client = trial.choices.next(in: 0...3)
       if trial.choices.chance(partsPerMillion: 450_000) {
         try clients.requireWrite(0, by: client, through: node)
@@ -53,10 +52,9 @@ extension Stage {
     }
     try clients.close()
   }
-  .composed()
 
   private static let merge = Scenario(
-    "2D.merge", "siblings with crashes and message loss", points: 4, seeds: 64, program: "store",
+    "2D.merge", "siblings with crashes and message loss", points: 4, program: "store",
     clusterSizes: [3, 5], recovers: false
   ) { trial in
     let clients = StoreClients(
@@ -75,18 +73,16 @@ extension Stage {
     }
     try clients.closeInCalm()
   }
-  .composed()
 
   private static let repair = Scenario(
     "2D.repair", "a read repairs a stale replica", points: 5,
-    bound: "repaired within \(StoreBounds.repairMilliseconds) ms of the read", seeds: 60, program: "store",
-    clusterSizes: [3, 5], recovers: false
+    bound: "repaired within \(StoreBounds.repairMilliseconds) ms of the read", seeds: 48, program: "store",
+    clusterSizes: [3, 5], fullSeeds: FullSeeds(clusterSizes: [3, 4, 5]), recovers: false
   ) { trial in
-    let clients = StoreClients(
-      trial, StoreBehaviour(keys: trial.isExtended ? 4 : 1, concurrency: .siblings), level: .readRepair)
-    return clients
+    let keys = Swarm(trial).choosesScript("missing-keys", oneIn: 2) ? 4 : 1
+    return StoreClients(trial, StoreBehaviour(keys: keys, concurrency: .siblings), level: .readRepair)
   } script: { trial, clients in
-    if trial.isExtended { return try clients.requireRepairOfMissingKeys() }
+    if clients.behaviour.keys > 1 { return try clients.requireRepairOfMissingKeys() }
     try clients.requireRead(0, by: 0)
     try clients.requireWrite(0, by: 0)
     for round in 0..<3 {
@@ -113,18 +109,17 @@ extension Stage {
     }
     try clients.close()
   }
-  .extended(oneIn: 6, clusterSizes: [3, 4])
-  .composed()
 
   private static let delete = Scenario(
     "2D.delete", "deleted values stay deleted after a long replica outage", points: 4,
-    bound: "repaired within \(StoreBounds.repairMilliseconds) ms of the read", seeds: 48, program: "store",
+    bound: "repaired within \(StoreBounds.repairMilliseconds) ms of the read", seeds: 32, program: "store",
     clusterSizes: [3, 5], recovers: false
   ) { trial in
-    let clients = StoreClients(trial, StoreBehaviour(keys: 1, concurrency: .siblings), level: .readRepair)
-    return clients
+    StoreClients(
+      trial, StoreBehaviour(keys: 1, concurrency: .siblings), level: .readRepair, topics: [.contextOfDeletion]
+    )
   } script: { trial, clients in
-    for _ in 0..<2 {
+    func missDeletion(during wait: (_ milliseconds: Int) throws -> Void) throws {
       try clients.requireRead(0, by: 0)
       try clients.requireWrite(0, by: 0, quorum: clients.replicas)
       let holders = try clients.locate(clients.name(of: 0), askingNode: 1)
@@ -135,7 +130,7 @@ extension Stage {
       try clients.requireRead(0, by: 1, nodes: 2)
       try clients.requireWrite(0, by: 1, deletes: true, nodes: 2)
       if trial.choices.chance(partsPerMillion: 300_000) { try clients.requireRead(0, by: 2, nodes: 2) }
-      try clients.waitDuringOutage(milliseconds: trial.choices.next(in: 5_000...120_000))
+      try wait(trial.choices.next(in: 5_000...120_000))
       if falls { trial.boot(away) } else { trial.heal() }
       try trial.advance(milliseconds: 1)
       clients.reachable = Array(trial.nodes)
@@ -147,19 +142,22 @@ extension Stage {
         try clients.requireWrite(0, by: 3)
       }
     }
+    try trial.withoutHandOver { try missDeletion(during: clients.waitDuringExtremeOutage) }
+    try missDeletion(during: clients.waitDuringOutage)
     try clients.close()
   }
-  .composed()
 
   private static let cart = Scenario(
     "2D.cart", "merging carts loses no items", points: 3, bound: "the same result in any merge order",
-    program: "cart", clusterSizes: [1], recovers: false, workload: { CartClient($0) },
+    program: "cart", clusterSizes: [1], fullSeeds: FullSeeds(handsOver: false), recovers: false,
+    workload: { CartClient($0) },
     script: { trial, run in
-      let items = ["tea", "rice", "soap", "salt"]
+      let count = Swarm(trial).shape("items", 4, in: 1...200)
+      let items = (["tea", "rice", "soap", "salt"] + (1...count).map { "item\($0)" }).prefix(count)
       for _ in 0..<24 {
         let parents = run.checker.siblings(trial.choices.next(in: 1...3))
         try run.requireSame(parents)
-        let some = trial.choices.shuffled(items).prefix(2)
+        let some = trial.choices.shuffled(Array(items)).prefix(max(1, count / 2))
         switch trial.choices.next(in: 0...3) {
         case 0, 1: try run.change(parents, add: Array(some))
         case 2: try run.change(parents, remove: Array(some))
@@ -169,21 +167,32 @@ extension Stage {
     })
 
   private static let chaos = Scenario(
-    "2D.chaos", "all faults combined, with deletions", points: 4, seeds: 84, program: "store",
-    clusterSizes: [3, 5], recovers: false
+    "2D.chaos", "all faults combined, with deletions", points: 4, seeds: 48, program: "store",
+    clusterSizes: [3, 5],
+    fullSeeds: FullSeeds(handsOver: false, lastingFaultsOneIn: 2, clusterSizes: [3, 4, 5, 6]), recovers: false
   ) { trial in
     let swarm = Swarm(trial)
     let clients = StoreClients(
-      trial, StoreBehaviour(swarm, concurrency: .siblings).toleratingLostNode(in: swarm), level: .readRepair)
+      trial, StoreBehaviour(swarm, concurrency: .siblings).toleratingLostNode(in: swarm), level: .readRepair,
+      topics: [.wrongClocks])
     return clients
   } script: { trial, clients in
     try clients.endureFaults(rounds: 11, expendable: Array(trial.nodes))
   }
-  .extended(oneIn: 7, clusterSizes: [3, 4, 6])
-  .composed(oneIn: 2)
 }
 
 extension StoreClients {
+  /// Lets all clients write concurrently, and then one of them replace all siblings.
+  fileprivate func requireSiblingOfEveryClient() throws {
+    // Random requests of so many clients would cost too much processor time.
+    trial.cancelHandOver()
+    for client in 0..<behaviour.clients { try requireRead(0, by: client) }
+    for client in 0..<behaviour.clients { try requireWrite(0, by: client) }
+    try requireRead(0, by: 0)
+    try requireWrite(0, by: 0)
+    try close()
+  }
+
   /// Requires a read to repair a replica that missed every write to the key.
   fileprivate func requireRepairOfMissingKeys() throws {
     for key in 0..<behaviour.keys {

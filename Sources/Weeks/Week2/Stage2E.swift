@@ -13,15 +13,18 @@ extension Stage {
   private static let available = Scenario(
     "2E.available", "a sloppy quorum counts each reachable node once", points: 4,
     bound: "each request succeeds within \(StoreBounds.successMilliseconds) ms if enough nodes are reachable",
-    seeds: 72, program: "store", clusterSizes: [3, 4, 5, 6], recovers: false
+    seeds: 80, program: "store", clusterSizes: [3, 4, 5, 6],
+    fullSeeds: FullSeeds(clusterSizes: [3, 4, 5, 6, 6, 12]), recovers: false
   ) { trial in
     let clients = StoreClients(
-      trial, StoreBehaviour(keys: 2, isSloppy: true, concurrency: .siblings), level: .hintedHandoff)
+      trial, StoreBehaviour(keys: 2, isSloppy: true, concurrency: .siblings), level: .hintedHandoff,
+      topics: [.unusualKeys])
     return clients
   } script: { trial, clients in
-    if trial.isExtended {
-      return try trial.nodeCount > 6
-        ? clients.requireWritesOnIsolatedNodes() : clients.requireLoneHintsToSurvive()
+    let swarm = Swarm(trial)
+    if trial.nodeCount > 6 { return try clients.requireWritesOnIsolatedNodes() }
+    if trial.nodeCount > 3, swarm.choosesScript("lone-hints", oneIn: 2) {
+      return try clients.requireLoneHintsToSurvive()
     }
     for round in 0..<4 {
       let key = round % 2
@@ -35,7 +38,7 @@ extension Stage {
           try clients.requireRead(key, by: client, through: node, quorum: count, nodes: side.count)
         } else {
           try clients.forbidWrite(key, by: client, through: node, quorum: count, nodes: side.count)
-          if trial.isComposed {
+          if swarm.shapeHas("reads-without-quorum") {
             try clients.forbidRead(key, by: client, through: node, quorum: count, nodes: side.count)
           }
         }
@@ -45,16 +48,13 @@ extension Stage {
     }
     try clients.requireAgreement()
   }
-  .extended(oneIn: 4, clusterSizes: [6, 6, 12])
-  .composed()
 
   private static let strict = Scenario(
     "2E.strict", "a strict quorum counts only replicas, not other nodes", points: 2,
-    bound: "no request succeeds with too few replicas", seeds: 24, program: "store", clusterSizes: [5, 6],
+    bound: "no request succeeds with too few replicas", seeds: 16, program: "store", clusterSizes: [5, 6],
     recovers: false
   ) { trial in
-    let clients = StoreClients(trial, StoreBehaviour(keys: 2, concurrency: .siblings), level: .readRepair)
-    return clients
+    StoreClients(trial, StoreBehaviour(keys: 2, concurrency: .siblings))
   } script: { trial, clients in
     for key in 0...1 {
       let holders = try clients.locate(clients.name(of: key), askingNode: 1)
@@ -66,26 +66,30 @@ extension Stage {
     }
     try clients.close()
   }
-  .composed()
 
   private static let handoff = Scenario(
     "2E.handoff", "hints reach their replica even if fallback replicas crash", points: 5,
     bound: "replicas converge within \(StoreBounds.agreementMilliseconds / 1_000) s of the last fault",
-    seeds: 64, program: "store",
-    clusterSizes: [5, 6, 7], recovers: false
+    program: "store",
+    clusterSizes: [5, 6, 7], fullSeeds: FullSeeds(clusterSizes: [4, 5, 5, 6, 6, 7]), recovers: false
   ) { trial in
     let clients = StoreClients(
-      trial, StoreBehaviour(keys: 2, isSloppy: true, concurrency: .siblings), level: .hintedHandoff)
+      trial, StoreBehaviour(keys: 2, isSloppy: true, concurrency: .siblings), level: .hintedHandoff,
+      topics: [.unusualKeys, .hintRemoval])
     return clients
   } script: { trial, clients in
-    if trial.isExtended { return try clients.requireBacklogHandoff() }
+    // With one fallback replica, a quarter of all keys have the same replicas.
+    if trial.nodeCount == 4 { return try clients.requireBacklogHandoff() }
+    if Swarm(trial).choosesScript("replica-stays-down", oneIn: 2) {
+      return try clients.requireHandoffWithoutReplica()
+    }
     for key in 0...1 {
       let holders = try clients.locate(clients.name(of: key), askingNode: 1)
       let inside = Array(
         trial.choices.shuffled(trial.nodes.filter { !holders.contains($0) })
           + holders.prefix(trial.choices.next(in: 0...1)))
       trial.partition([inside, trial.nodes.filter { !inside.contains($0) }])
-      if key == 0, !trial.isComposed {
+      if key == 0, !clients.histories.contains(where: \.key.isEmpty) {
         // The empty text is a key as well: whoever keeps something of it for others finds that again when it starts.
         let version = StoreVersion(WriteID(client: 9, number: 1), "v")
         trial.send(StoreRequest.put("", version, .none, .sloppy(1)), to: inside[0], client: 9, isStep: true)
@@ -124,20 +128,21 @@ extension Stage {
     try clients.keepMoreBeforeTheFirstIsConfirmed()
     try clients.requireAgreement()
   }
-  .extended(oneIn: 51, clusterSizes: [4])
   .reaching("a fallback replica stores a second write, and then receives delayed messages from before it")
-  .composed()
 
   private static let entropy = Scenario(
     "2E.entropy", "replicas converge without client reads or writes", points: 4,
     bound: "replicas converge within \(StoreBounds.agreementMilliseconds / 1_000) s of the last fault",
-    seeds: 64, program: "store",
+    seeds: 48, program: "store",
     clusterSizes: [3, 5], recovers: false
   ) { trial in
     let clients = StoreClients(
-      trial, StoreBehaviour(keys: 3, quorums: [(2, 2), (1, 2)], concurrency: .siblings), level: .antiEntropy)
+      trial, StoreBehaviour(keys: 3, quorums: [(2, 2), (1, 2)], concurrency: .siblings), level: .antiEntropy,
+      topics: [.unusualValues])
     return clients
   } script: { trial, clients in
+    let missedKeys = Swarm(trial).shape("missed-keys", 0, in: 0...300)
+    if missedKeys > 0 { return try clients.requireReplicaToCatchUp(onKeys: 0..<missedKeys) }
     if Swarm(trial).setting("empty-replica", false, or: true) {
       return try clients.requireEmptyReplicaToCatchUp()
     }
@@ -167,12 +172,11 @@ extension Stage {
     try clients.requireAgreement()
   }
   .reaching("a coordinator crashes after persisting and before replying to a write")
-  .composed()
 
   private static let delete = Scenario(
     "2E.delete", "deleted values stay deleted after a long partition", points: 3,
     bound: "replicas converge within \(StoreBounds.agreementMilliseconds / 1_000) s of the last fault",
-    seeds: 40, program: "store",
+    seeds: 32, program: "store",
     clusterSizes: [3, 5], recovers: false
   ) { trial in
     let clients = StoreClients(
@@ -180,7 +184,7 @@ extension Stage {
       level: .antiEntropy)
     return clients
   } script: { trial, clients in
-    for _ in 0..<2 {
+    func missDeletion(during wait: (_ milliseconds: Int) throws -> Void) throws {
       try clients.requireRead(0, by: 0)
       try clients.requireWrite(0, by: 0, quorum: clients.replicas)
       let holders = try clients.locate(clients.name(of: 0), askingNode: 1)
@@ -189,13 +193,14 @@ extension Stage {
       clients.reachable = trial.nodes.filter { $0 != away }
       try clients.requireRead(0, by: 1, nodes: 2)
       try clients.requireWrite(0, by: 1, deletes: true, nodes: 2)
-      try clients.waitDuringOutage(milliseconds: trial.choices.next(in: 5_000...120_000))
+      try wait(trial.choices.next(in: 5_000...120_000))
       trial.heal()
       clients.reachable = Array(trial.nodes)
       try clients.requireAgreement()
     }
+    try trial.withoutHandOver { try missDeletion(during: clients.waitDuringExtremeOutage) }
+    try missDeletion(during: clients.waitDuringOutage)
   }
-  .composed()
 
   private static let payload = Scenario(
     "2E.payload",
@@ -205,13 +210,15 @@ extension Stage {
       send at most \(StoreBounds.exchangedPercent) % of the size of a full copy in \
       \(StoreBounds.agreementMilliseconds / 1_000) s
       """,
-    seeds: 1, program: "store",
-    clusterSizes: [3], isShrunk: false, recovers: false
+    seeds: 2, program: "store",
+    clusterSizes: [3], isShrunk: false, fullSeeds: FullSeeds(handsOver: false, clusterSizes: [5]),
+    recovers: false
   ) { trial in
     let clients = StoreClients(
       trial, StoreBehaviour(clients: 1, keys: 1, concurrency: .siblings), level: .antiEntropy)
     return clients
   } script: { trial, clients in
+    if trial.nodeCount > StoreBounds.replicas { return try clients.requireDigestsOfSharedKeys() }
     let store = ManyKeys(trial)
     clients.manyKeys = store
     // The keys that differ all have the same history: digests that leave out the key cancel each other out.
@@ -222,7 +229,7 @@ extension Stage {
     let repaired = 0..<3 * StoreBounds.differingKeys
     trial.isolate([away])
     // The two sides then receive the same siblings in different orders.
-    if trial.isExtended { try ManyKeys(trial, client: 8).write(repaired, quorum: 1, through: [away]) }
+    try ManyKeys(trial, client: 8).write(repaired, quorum: 1, through: [away])
     for _ in 0..<2 {
       try store.write(repaired, quorum: 2, through: [others[0]])
       try trial.advance(milliseconds: StoreBounds.answerMilliseconds)
@@ -249,27 +256,25 @@ extension Stage {
       .atMost(StoreBounds.exchangedPercent),
       requirement: .antiEntropyTraffic)
   }
-  .extended(oneIn: 2, clusterSizes: [3])
 
   private static let chaos = Scenario(
     "2E.chaos", "all faults combined, with sloppy quorums", points: 4,
     bound: "replicas converge within \(StoreBounds.agreementMilliseconds / 1_000) s of the last fault",
-    seeds: 84, program: "store",
-    clusterSizes: [3, 5, 6], recovers: false
+    program: "store",
+    clusterSizes: [3, 5, 6],
+    fullSeeds: FullSeeds(handsOver: false, lastingFaultsOneIn: 2, clusterSizes: [3, 4, 5, 6]), recovers: false
   ) { trial in
     let swarm = Swarm(trial)
     let clients = StoreClients(
       trial, StoreBehaviour(swarm, concurrency: .siblings).toleratingLostNode(in: swarm),
-      level: .hintedHandoff)
+      level: .hintedHandoff, topics: [.quorumSizes, .wrongClocks])
     clients.behaviour.isSloppy = swarm.enables("sloppy")
     return clients
   } script: { trial, clients in
-    // A hint for a lost replica need not reach the other replicas, so only a fallback replica may be lost.
+    // `2E.handoff` tests a replica that stays down, so only a fallback replica may be lost here.
     let holders = Swarm(trial).losesNode ? try clients.locate(clients.name(of: 0), askingNode: 1) : []
     try clients.endureFaults(rounds: 11, expendable: trial.nodes.filter { !holders.contains($0) })
   }
-  .extended(oneIn: 7, clusterSizes: [4, 6])
-  .composed(oneIn: 2)
 }
 
 extension StoreClients {
@@ -288,6 +293,23 @@ extension StoreClients {
     reachable = Array(trial.nodes)
     try repairCluster()
     try requireAgreement()
+  }
+
+  /// One replica misses the only write to each of many keys, and a restart ends the coordinators' retries.
+  fileprivate func requireReplicaToCatchUp(onKeys keys: Range<Int>) throws {
+    let away = trial.choices.next(in: trial.nodes)
+    let store = ManyKeys(trial, client: 900)
+    manyKeys = store
+    // Random faults and requests would cost too much processor time with so many keys.
+    trial.cancelHandOver()
+    try trial.always {
+      trial.isolate([away])
+      try store.write(keys, quorum: 2, through: trial.nodes.filter { $0 != away })
+      try restart(reachable)
+      trial.heal()
+      try trial.advance(milliseconds: StoreBounds.agreementMilliseconds)
+      try requireOwnKeys(among: keys, of: store, at: away, citing: .antiEntropy)
+    }
   }
 
   /// Cuts the cluster in two and returns the sides.

@@ -15,7 +15,7 @@ extension Stage {
 
   private static let join = Scenario(
     "2F.join", "a node joins and serves the keys handed off to it", points: 4, bound: settling,
-    seeds: 64, program: "store",
+    seeds: 48, program: "store",
     clusterSizes: [3, 4, 5], spareNodes: 2, recovers: false
   ) { trial in
     let clients = StoreClients(
@@ -25,12 +25,13 @@ extension Stage {
   } script: { trial, clients in
     try clients.begin()
     let service = clients.viewService
+    let asksStaleMember = Swarm(trial).choosesScript("stale-member", oneIn: 2)
     for node in [trial.nodeCount - 1, trial.nodeCount] {
       try clients.work(milliseconds: 300)
       let members = trial.choices.shuffled(service.members)
       service.first = members[0]
       var staleReads: [SentRequest] = []
-      switch trial.choices.next(in: 0...2) {
+      switch asksStaleMember ? 2 : trial.choices.next(in: 0...2) {
       case 0:
         // Some of those who hold keys cannot reach the new node for a time; the others can.
         for member in members.prefix(trial.choices.next(in: 1...2)) {
@@ -60,14 +61,14 @@ extension Stage {
     try clients.close()
   }
   .reaching("a read on a stale member is still pending when the change closes")
-  .composed()
 
   private static let leave = Scenario(
-    "2F.leave", "a node leaves without losing data", points: 3, bound: settling, seeds: 30,
-    program: "store",
+    "2F.leave", "a node leaves without losing data", points: 3, bound: settling, seeds: 48, program: "store",
     clusterSizes: [5, 6], recovers: false
   ) { trial in
-    if trial.isExtended { return StoreClients.movingOneKey(trial, writeQuorum: 2) }
+    if Swarm(trial).choosesScript("repeated-view", oneIn: 4) {
+      return StoreClients.movingOneKey(trial, writeQuorum: 2)
+    }
     let clients = StoreClients(
       trial, StoreBehaviour(keys: 8, busyKeys: 4, quorums: [(1, 3), (2, 2)], restMilliseconds: 0...150),
       level: .membership)
@@ -75,7 +76,7 @@ extension Stage {
   } script: { trial, clients in
     try clients.begin()
     let service = clients.viewService
-    if trial.isExtended { return try clients.removeWithRepeatedView(service) }
+    if clients.movesOneKey { return try clients.removeWithRepeatedView(service) }
     let leavers = trial.choices.shuffled(service.members).prefix(2)
     for node in leavers {
       try clients.work(milliseconds: 200)
@@ -109,14 +110,15 @@ extension Stage {
     try clients.requireAgreement()
     try clients.checker.requireSiblings()
   }
-  .extended(oneIn: 6, clusterSizes: [4, 6])
   .reaching("a sloppy write is stored after the leaving node has transferred its records")
-  .composed()
 
   private static let lost = Scenario(
     "2F.lost", "a node is lost permanently, and its keys are re-replicated", points: 3, bound: settling,
-    seeds: 28, program: "store", clusterSizes: [5, 6], spareNodes: 1, recovers: false
+    seeds: 32, program: "store", clusterSizes: [5, 6], spareNodes: 1, recovers: false
   ) { trial in
+    if Swarm(trial).choosesScript("reopened-change", oneIn: 4) {
+      return StoreClients.movingOneKey(trial, writeQuorum: 2)
+    }
     let clients = StoreClients(
       trial, StoreBehaviour(keys: 8, busyKeys: 4, quorums: [(2, 2), (3, 1)], restMilliseconds: 0...150),
       level: .membership)
@@ -124,6 +126,7 @@ extension Stage {
   } script: { trial, clients in
     try clients.begin()
     let service = clients.viewService
+    if clients.movesOneKey { return try clients.reopenChangeAfterLoss(service) }
     if Swarm(trial).shapeHas("lost-joining-node") { try clients.loseJoiningNode(trial.nodeCount, service) }
     for node in trial.choices.shuffled(service.members).prefix(2) {
       trial.setAllLinks(.lossy)
@@ -145,14 +148,15 @@ extension Stage {
     }
     try clients.close()
   }
-  .composed()
 
   private static let stale = Scenario(
     "2F.stale", "requests continue while views reach nodes seconds apart", points: 4,
-    bound: "each request succeeds within \(StoreBounds.successMilliseconds) ms", seeds: 20, program: "store",
-    clusterSizes: [4, 5], spareNodes: 1, recovers: false
+    bound: "each request succeeds within \(StoreBounds.successMilliseconds) ms", seeds: 32, program: "store",
+    clusterSizes: [4, 5], spareNodes: 1, fullSeeds: FullSeeds(clusterSizes: [4, 6, 6]), recovers: false
   ) { trial in
-    if trial.isExtended { return StoreClients.movingOneKey(trial, writeQuorum: 3) }
+    if Swarm(trial).shape("split-views", false, or: true, true, true) {
+      return StoreClients.movingOneKey(trial, writeQuorum: 3)
+    }
     let clients = StoreClients(
       trial, StoreBehaviour(keys: 8, busyKeys: 4, quorums: [(2, 2)], restMilliseconds: 0...250),
       level: .membership)
@@ -160,7 +164,8 @@ extension Stage {
   } script: { trial, clients in
     try clients.begin()
     let service = clients.viewService
-    if trial.isExtended {
+    if clients.movesOneKey {
+      trial.cancelHandOver()
       if trial.firstMembers > 4 { try clients.changeWithDelayedReply(service) }
       clients.behaviour.quorums = [(2, 2)]
       try clients.changeWithSplitViews(service)
@@ -196,26 +201,25 @@ extension Stage {
     }
     try clients.close()
   }
-  .extended(oneIn: 2, clusterSizes: [4, 6, 6])
   .reaching("the two sides of a partition serve a key under different views")
-  .composed()
 
   private static let crash = Scenario(
     "2F.crash", "nodes crash during handoff and restart", points: 2, bound: settling,
-    seeds: 24, program: "store", clusterSizes: [4, 5], spareNodes: 1, recovers: false
+    seeds: 32, program: "store", clusterSizes: [4, 5], spareNodes: 1,
+    fullSeeds: FullSeeds(clusterSizes: [4, 5, 6]), recovers: false
   ) { trial in
-    if trial.isExtended {
+    if Swarm(trial).choosesScript("blocked-transfer", oneIn: 2) {
       return StoreClients.movingOneKey(trial, writeQuorum: trial.choices.next(in: 1...2))
     }
     let clients = StoreClients(
       trial, StoreBehaviour(keys: 8, busyKeys: 4, quorums: [(2, 2), (3, 1)], restMilliseconds: 0...150),
-      level: .membership)
+      level: .membership, topics: [.unusualKeys])
     clients.recordsDiskKeys = true
     return clients
   } script: { trial, clients in
     try clients.begin()
     let service = clients.viewService
-    if trial.isExtended {
+    if clients.movesOneKey {
       try clients.changeWithBlockedTransfer(service)
       try clients.requireKnowledge(service)
       return
@@ -270,9 +274,7 @@ extension Stage {
       names.indices, through: service.members[0], quorum: 2, citing: .restartAfterChanges)
     try clients.close()
   }
-  .extended(oneIn: 3, clusterSizes: [4, 6])
   .reaching("a member restarts before it has settled the view that opens a change")
-  .composed()
 
   private static let balance = Scenario(
     "2F.balance",
@@ -283,15 +285,18 @@ extension Stage {
       each disk holds \(StoreBounds.diskPercent.lowerBound) to \(StoreBounds.diskPercent.upperBound) % \
       of its fair share
       """,
-    seeds: 1, program: "store",
-    clusterSizes: [StoreBounds.manyNodes], spareNodes: 1, isShrunk: false, recovers: false
+    seeds: 2, program: "store",
+    clusterSizes: [StoreBounds.manyNodes], spareNodes: 1, isShrunk: false,
+    fullSeeds: FullSeeds(handsOver: false, clusterSizes: [3]), recovers: false
   ) { trial in
     let clients = StoreClients(
       trial, StoreBehaviour(clients: 1, keys: 1, restMilliseconds: 20...40), level: .membership)
     return clients
   } script: { trial, clients in
     try clients.begin()
-    if trial.isExtended { return try clients.requireExactTransfer(to: trial.nodeCount) }
+    if trial.firstMembers == StoreBounds.replicas {
+      return try clients.requireExactTransfer(to: trial.nodeCount)
+    }
     let store = ManyKeys(trial)
     clients.manyKeys = store
     let (early, writers) = (StoreBounds.manyKeys * 97 / 100, Array(1...trial.firstMembers))
@@ -318,25 +323,23 @@ extension Stage {
     try traffic?.requireUnchanged()
     try clients.checker.checkHistories()
   }
-  .extended(oneIn: 2, clusterSizes: [3])
 
   private static let churn = Scenario(
     "2F.churn", "membership changes with all faults combined", points: 2, bound: settling,
-    seeds: 24, program: "store", clusterSizes: [4, 5], spareNodes: 2, recovers: false
+    seeds: 32, program: "store", clusterSizes: [4, 5], spareNodes: 2,
+    fullSeeds: FullSeeds(handsOver: false, lastingFaultsOneIn: 4, clusterSizes: [4, 5, 6]), recovers: false
   ) { trial in
     let swarm = Swarm(trial)
     var behaviour = StoreBehaviour(swarm, concurrency: .lastWriterWins)
     (behaviour.busyKeys, behaviour.keys, behaviour.restMilliseconds) = (
       behaviour.keys, behaviour.keys + 6, 0...150
     )
-    let clients = StoreClients(trial, behaviour, level: .membership)
+    let clients = StoreClients(trial, behaviour, level: .membership, topics: [.wrongClocks])
     return clients
   } script: { trial, clients in
     try clients.begin()
     try clients.churn(changes: 2, endsWithSloppyChange: Swarm(trial).enables("sloppy"))
   }
-  .extended(oneIn: 8, clusterSizes: [4, 6])
-  .composed(oneIn: 2)
 }
 
 extension StoreClients {
@@ -348,6 +351,8 @@ extension StoreClients {
     clients.viewService.delayMilliseconds = 0...0
     return clients
   }
+
+  fileprivate var movesOneKey: Bool { behaviour.keys == 1 }
 
   /// Writes the keys that clients leave alone from then on. The clients ask the members.
   fileprivate func begin() throws {

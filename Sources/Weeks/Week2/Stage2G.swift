@@ -13,7 +13,7 @@ extension Stage {
 
   private static let fast = Scenario(
     "2G.fast", "R = 1 and W = 1 while two of three replicas lag by seconds", points: 3,
-    bound: "each request succeeds within \(StoreBounds.successMilliseconds) ms", seeds: 24, program: "store",
+    bound: "each request succeeds within \(StoreBounds.successMilliseconds) ms", seeds: 16, program: "store",
     clusterSizes: [3, 5], recovers: false,
     workload: { StoreClients($0, StoreBehaviour(keys: 2, quorums: [(1, 1)])) }
   ) { trial, clients in
@@ -30,17 +30,17 @@ extension Stage {
     }
     try clients.close()
   }
-  .composed()
 
   private static let linearizable = Scenario(
     "2G.linearizable", "linearizable gets and puts under faults",
     points: 5, bound: "after the faults, each request succeeds within \(StoreBounds.successMilliseconds) ms",
-    seeds: 80, program: "store", clusterSizes: [3, 5], recovers: false
+    seeds: 80, program: "store", clusterSizes: [3, 5], fullSeeds: FullSeeds(clusterSizes: [3, 4, 5, 6]),
+    recovers: false
   ) { trial in
-    let clients = RegisterClients(trial, clients: trial.isExtended ? 6 : 4, keys: trial.isExtended ? 1 : 2)
-    return clients
+    Swarm(trial).choosesScript("one-key", oneIn: 2)
+      ? RegisterClients(trial, clients: 6, keys: 1) : RegisterClients(trial, clients: 4, keys: 2)
   } script: { trial, clients in
-    if trial.isExtended { try clients.putWithPartitionBetweenRounds(1) }
+    if clients.keys == 1 { try clients.putWithPartitionBetweenRounds(1) }
     for key in 0...1 { try clients.requireHalfWrittenPut(key) }
     trial.setAllLinks(.harsh)
     for _ in 0..<8 {
@@ -63,16 +63,17 @@ extension Stage {
     try trial.handOverIfPlanned()
     try clients.requirePutsThroughEachNode()
   }
-  .extended(oneIn: 5, clusterSizes: [3, 4, 6])
   .reaching("a get returns a put whose coordinator crashed before replying")
-  .composed(oneIn: 3)
 
   private static let minority = Scenario(
     "2G.minority", "linearizable requests succeed only on the majority side", points: 2,
     bound: "each request succeeds within \(StoreBounds.successMilliseconds) ms", seeds: 48, program: "store",
-    clusterSizes: [3, 5], recovers: false,
+    clusterSizes: [3, 5], fullSeeds: FullSeeds(lastingFaultsOneIn: 4, clusterSizes: [3, 4, 5, 6]),
+    recovers: false,
     workload: { RegisterClients($0, clients: 3, keys: 2) }
   ) { trial, clients in
+    // Only the faults at the end of this script lose a node.
+    if trial.hasLastingFaults { trial.cancelHandOver() }
     for round in 0..<4 {
       let key = round % 2
       let holders = trial.choices.shuffled(try clients.locate(key))
@@ -93,7 +94,5 @@ extension Stage {
     try clients.injectFaults(rounds: 6, expendable: Array(trial.nodes))
     try trial.withoutHandOver(clients.recover)
   }
-  .extended(oneIn: 8, clusterSizes: [3, 4, 6])
   .reaching("a replica crashes right after sending to the coordinator of a pending get")
-  .composed(oneIn: 3)
 }

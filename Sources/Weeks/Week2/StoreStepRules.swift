@@ -40,7 +40,7 @@ extension StoreDescriptions {
 }
 
 extension StoreRequest {
-  fileprivate var keyAndQuorum: (key: String, quorum: Quorum)? {
+  var keyAndQuorum: (key: String, quorum: Quorum)? {
     switch self {
     case .get(let key, let quorum), .put(let key, _, _, let quorum): (key, quorum)
     case .locate, .view: nil

@@ -5,8 +5,11 @@ import LabKit
 extension StoreServer {
   /// How many hints are under way to a node at a time.
   private static let hintWindow = 20
+  /// After so many rounds without a confirmation, the other replicas get a hint too.
+  private static let stuckRounds = 3
 
   mutating func heal(_ context: inout Context<Self>) {
+    shareStuckHints(&context)
     readdressHints(&context)
     for (node, kept) in hints.sorted(by: { $0.key < $1.key }) {
       for key in kept.keys.sorted().prefix(Self.hintWindow) { handOff(key, to: node, &context) }
@@ -48,6 +51,21 @@ extension StoreServer {
       handOff(next, to: replica, &context)
     }
     answerIfSettled(&context)
+  }
+
+  /// A hint may be the only copy of a write, and its replica may never return.
+  private mutating func shareStuckHints(_ context: inout Context<Self>) {
+    let previous = hintAges
+    hintAges = [:]
+    for (node, kept) in hints.sorted(by: { $0.key < $1.key }) {
+      for (key, record) in kept.sorted(by: { $0.key < $1.key }) where replicas(of: key).contains(node) {
+        let hint = Hint(replica: node, key: key, record: record)
+        let rounds = previous[hint, default: 0] + 1
+        hintAges[hint] = rounds
+        guard rounds == Self.stuckRounds else { continue }
+        for replica in replicas(of: key) { keep(record, of: key, for: replica, &context) }
+      }
+    }
   }
 
   /// What is kept for a node that is no replica of the key any more goes to one that is.

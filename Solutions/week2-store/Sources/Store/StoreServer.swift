@@ -43,6 +43,8 @@ public struct StoreServer: StoreNode {
   var late: Set<String> = []
   /// The view service, which waits for this node to settle a view.
   var service: Token?
+  /// How many rounds of handoff have found each hint unchanged.
+  var hintAges: [Hint: Int] = [:]
 
   public init(id: NodeID, members: [NodeID]) {
     self.id = id

@@ -14,7 +14,7 @@ extension StoreChecker {
       isLatestSloppy ? .sloppyQuorumAvailable : .quorumAvailable,
       """
       \(request()) must succeed within \(StoreBounds.successMilliseconds) ms when it can reach \
-      \(inReach(nodes)), but \(outcome).
+      \(inReach(nodes, isSloppy: isLatestSloppy)), but \(outcome).
       """, of: latest)
   }
 
@@ -25,7 +25,34 @@ extension StoreChecker {
     case .found, .stored:
       throw violation(
         isLatestSloppy ? .sloppyQuorumRequired : .quorumRequired,
-        "\(request()) must not succeed when it can reach only \(inReach(nodes)), but it did.", of: latest)
+        "\(request()) must not succeed when it can reach only \(inReach(nodes, isSloppy: isLatestSloppy)), but it did.",
+        of: latest)
+    }
+  }
+
+  /// Every request that has succeeded must have heard from its quorum since it arrived.
+  ///
+  /// - Parameter replicas: The replicas of each key, which must never have changed.
+  func requireQuorums(replicas: [[Int]]) throws {
+    for attempt in successes {
+      let key = attempt.details.key
+      guard let nodes = participants.nodes[attempt.request.number],
+        let quorum = attempt.details.body.keyAndQuorum?.quorum
+      else { continue }
+      // A repeated write may be answered from what its first attempt has achieved.
+      if case .write(let index) = attempt.details.kind, histories[key].writes[index].isRepeated { continue }
+      let isSloppy = quorum == .sloppy(quorum.count)
+      let count = isSloppy ? nodes.count : nodes.count(where: replicas[key].contains)
+      guard count < quorum.count else { continue }
+      let request =
+        switch attempt.details.kind {
+        case .read: reading(key, attempt.node, quorum.count, isSloppy: isSloppy)
+        case .write: writing(key, attempt.node, quorum.count, isSloppy: isSloppy)
+        }
+      throw violation(
+        isSloppy ? .sloppyQuorumRequired : .quorumRequired,
+        "\(request) succeeded, although only \(inReach(count, isSloppy: isSloppy)) took part between the request and the reply.",
+        about: attempt.details.body.subjects, in: attempt.request)
     }
   }
 
@@ -84,7 +111,7 @@ extension StoreChecker {
     }
   }
 
-  private func inReach(_ nodes: Int) -> Text {
-    isLatestSloppy ? "\(nodes) of the cluster's nodes" : "\(nodes) of the key's replicas"
+  private func inReach(_ nodes: Int, isSloppy: Bool) -> Text {
+    isSloppy ? "\(nodes) of the cluster's nodes" : "\(nodes) of the key's replicas"
   }
 }

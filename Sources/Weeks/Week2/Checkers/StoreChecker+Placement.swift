@@ -36,6 +36,30 @@ extension StoreChecker {
       """, about: [Subject(.key, histories[key].key)], at: [node, 1])
   }
 
+  /// Every node must be a replica for at least a quarter of its fair share of some keys.
+  func requireSpread(_ lists: [[Int]], reportedBy reporter: Int) throws {
+    let minCount = lists.count * replicas / trial.nodeCount / 4
+    for node in trial.nodes {
+      let count = lists.count { $0.contains(node) }
+      try require(
+        count >= minCount, .keysPartitioned,
+        """
+        Each of the \(trial.nodeCount) nodes must be a replica for at least \(minCount) of \(lists.count) keys, but \
+        n\(reporter) reports n\(node) as a replica for only \(count).
+        """, about: [Subject(.member, NodeID(node))], at: [reporter])
+    }
+  }
+
+  /// While a change is open, `locate` must not name a node that is only joining.
+  func requireCurrentMembers(_ list: [Int], of key: Int, reportedBy node: Int) throws {
+    try require(
+      list.allSatisfy(viewService.members.contains), .keysOnMembers,
+      """
+      While a change is open, `locate` must use only the view's `members` (\(Self.names(viewService.members))), but \
+      n\(node) reports \(Self.names(list)) for \(shown(key)).
+      """, about: [Subject(.key, histories[key].key), Subject(.view, viewService.number)], at: [node])
+  }
+
   /// All members must place the keys on the same members, and every member must hold some.
   func requirePlacement(of keys: [String], _ lists: [Int: [[Int]]]) throws {
     let members = viewService.members

@@ -12,6 +12,10 @@ final class StoreChecker: ReplyChecker {
   var latest: ClientOperation<StoreOperation>?
   /// While replicas are probed for read repair, the read that had to repair them.
   var repairingRead: Int?
+  /// Empty unless the scenario lets it see the trace.
+  let participants: Participants
+  /// The attempts that were answered with `found` or `stored`.
+  private(set) var successes: [Attempt<StoreOperation>] = []
   private let concurrency: VersionedStore.Concurrency
 
   init(_ trial: Trial, keys: [String], _ concurrency: VersionedStore.Concurrency, _ viewService: ViewService)
@@ -19,6 +23,7 @@ final class StoreChecker: ReplyChecker {
     self.trial = trial
     self.concurrency = concurrency
     self.viewService = viewService
+    participants = Participants(nodeCount: trial.nodeCount)
     histories = keys.map(VersionHistory.init)
   }
 
@@ -30,6 +35,7 @@ final class StoreChecker: ReplyChecker {
     let time = attempt.replyMicroseconds
     switch (reply, attempt.details.kind) {
     case (.found(let versions, _), .read(let overlaps)):
+      successes.append(attempt)
       var read = VersionHistory.Read(
         client: attempt.request.client, node: NodeID(attempt.node), quorum: overlaps,
         callMicroseconds: attempt.request.callMicroseconds, returnMicroseconds: time,
@@ -38,6 +44,7 @@ final class StoreChecker: ReplyChecker {
       histories[key].reads.append(read)
       if !attempt.isLate, trial.judgesAfterAnswer() { try blaming(in: attempt.request, checkHistories) }
     case (.stored, .write(let index)):
+      successes.append(attempt)
       histories[key].writes[index].acknowledgedMicroseconds = min(
         time, histories[key].writes[index].acknowledgedMicroseconds ?? time)
     case (.failed, .write(let index)):

@@ -5,7 +5,7 @@ extension Requirement {
   static let stage2E: [Requirement] = [
     .sloppyQuorumRequired, .sloppyQuorumAvailable, .hintedHandoff, .hintedHandoffSupersedes,
     .eventualConvergence, .antiEntropy, .antiEntropySupersedes, .antiEntropyTraffic,
-    .convergedReplicasSendNoData,
+    .convergedReplicasSendNoData, .hintsAreDropped,
   ]
 
   static let sloppyQuorumRequired: Requirement = Requirement(
@@ -27,7 +27,8 @@ extension Requirement {
   static let hintedHandoff: Requirement = Requirement(
     "hinted-handoff", stage: "2E", title: "Reads see acknowledged writes",
     heading: "Sloppy writes reach every replica", source: "Dynamo, 4.6",
-    sentence: "An acknowledged sloppy write must be on every replica within 15 s of the last fault.",
+    sentence:
+      "An acknowledged sloppy write must be on every running replica within 15 s of the last fault, even if another replica stays down.",
     advice: "A fallback replica keeps it on disk, as a hint, until the replica has persisted it.")
 
   static let hintedHandoffSupersedes: Requirement = Requirement(
@@ -45,7 +46,7 @@ extension Requirement {
       All replicas of a key must have the same versions within 15 s of the last fault, even if no client \
       reads the key.
       """,
-    advice: "Anti-entropy must run at least every 2 s.")
+    advice: "Running anti-entropy every 2 s is enough.")
 
   static let antiEntropy: Requirement = Requirement(
     "anti-entropy", stage: "2E", title: "Reads see acknowledged writes",
@@ -70,6 +71,13 @@ extension Requirement {
     sentence:
       "Once all replicas have a record, the nodes must stop sending it, or traffic would grow with the stored data.",
     advice: "Compare digests first, and drop a hint when its replica has confirmed it.")
+
+  static let hintsAreDropped: Requirement = Requirement(
+    "hints-are-dropped", stage: "2E", title: "A confirmed hint leaves the disk", source: "Dynamo, 4.6",
+    sentence: """
+      Once the replicas have confirmed a hint, its fallback replica must remove it from the disk, or every \
+      outage would leave more data there.
+      """)
 
   static let antiEntropyTraffic: Requirement = Requirement(
     "anti-entropy-traffic", stage: "2E", kind: .budget, title: "Anti-entropy sends little data",

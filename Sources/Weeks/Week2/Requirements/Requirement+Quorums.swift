@@ -5,7 +5,7 @@ extension Requirement {
   static let stage2C: [Requirement] = [
     .acknowledgedWritesVisible, .noSupersededReads, .oneVersionPerWrite, .nothingInvented,
     .failedWriteNoEffect, .quorumRequired, .quorumAvailable, .requestsSucceed, .requestAnswered,
-    .replyFitsRequest, .locateReply,
+    .replyFitsRequest, .locateReply, .keysPartitioned,
   ]
 
   static let acknowledgedWritesVisible: Requirement = Requirement(
@@ -80,4 +80,12 @@ extension Requirement {
   static let locateReply: Requirement = Requirement(
     "locate-reply", stage: "2C", title: "The answer fits the request",
     sentence: "A node must answer `locate` with `replicas`, which lists the key's replicas.")
+
+  static let keysPartitioned: Requirement = Requirement(
+    "keys-partitioned", stage: "2C", title: "The keys are partitioned", source: "Dynamo, 4.2 and 4.3",
+    sentence: """
+      The keys must be spread over all nodes, and only a key's replicas and coordinators may store it, so \
+      that more nodes can hold more data.
+      """,
+    advice: "Take a key's replicas from your ring.")
 }

@@ -23,23 +23,22 @@ final class ClockRun: Workload {
     checker = ClockChecker(trial, rule)
   }
 
-  /// The faults of every seed are those of `live`.
-  func start() {
-    trial.cancelHandOver()
-    trial.boot(trial.nodes)
-  }
+  func start() { trial.boot(trial.nodes) }
 
   /// Lets every node take steps and send messages for a while. At the end all are up, all has arrived, and
   /// enough has happened to check.
   func live(_ faults: Faults = Faults(), rounds: Int = 30) throws {
-    let burstRound = Swarm(trial).shapeHas("burst") ? trial.choices.next(in: 0...rounds - 1) : nil
+    let swarm = Swarm(trial)
+    let burstSize = swarm.shape("burst", 0, in: 0...300)
+    let burstRound = burstSize > 0 ? trial.choices.next(in: 0...rounds - 1) : nil
+    let maxOffset = swarm.clockOffsetMilliseconds
     for round in 0..<rounds {
       trial.boot(crashedNodes)
       crashedNodes = []
       for _ in 0..<2 { act() }
-      if round == burstRound { try burst() }
+      if round == burstRound { try burst(of: burstSize) }
       let victim = trial.choices.element(of: Array(trial.nodes))
-      let offset = trial.choices.next(in: -ClockBounds.jumpMilliseconds...ClockBounds.jumpMilliseconds)
+      let offset = trial.choices.next(in: -maxOffset...maxOffset)
       if faults.hasCrashes, trial.choices.chance(partsPerMillion: 150_000) {
         trial.crash(victim)
         crashedNodes = [victim]
@@ -57,11 +56,11 @@ final class ClockRun: Workload {
     }
   }
 
-  /// Gives one node more events in one millisecond than a byte can count.
-  private func burst() throws {
+  /// Gives one node many events in one millisecond, at the extreme more than a byte can count.
+  private func burst(of count: Int) throws {
     let node = trial.choices.next(in: trial.nodes)
     guard trial.takes(.request) else { return }
-    for _ in 0..<260 { trial.send(ClockRequest.step, to: node) }
+    for _ in 0..<count { trial.send(ClockRequest.step, to: node) }
     try trial.pass(milliseconds: 1)
   }
 

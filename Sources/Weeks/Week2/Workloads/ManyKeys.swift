@@ -28,12 +28,15 @@ final class ManyKeys {
     self.names = names
   }
 
-  /// Requires keys that are empty or contain common separators to survive a restart of all nodes.
-  static func requireUnusualKeysAfterRestart(_ trial: Trial) throws -> ManyKeys {
-    let names = ["", "/", "cart/1/2", "cart:1|2", "cart-1_2.3", "장바구니 #1"]
+  /// Writes keys that are long or contain separators, and `count` others, through one node. All must survive a restart.
+  static func requireUnusualKeysAfterRestart(_ trial: Trial, count: Int) throws -> ManyKeys {
+    let long = String(repeating: "k", count: 1_000)
+    let names =
+      ["//", "order/1/2", "order:1|2", "order-1_2.3", "주문 #1", long + "1", long + "2"]
+      + (0..<count).map(KeyRange.key)
     let store = ManyKeys(trial, named: names)
     try trial.always {
-      try store.write(names.indices, quorum: 2)
+      try store.write(names.indices, quorum: 2, through: [trial.choices.next(in: trial.nodes)])
       for node in trial.nodes { trial.crash(node) }
       trial.boot(trial.nodes)
       try trial.advance(milliseconds: 1)

@@ -29,9 +29,8 @@ final class PlacementRun: Workload {
     weights = Array(repeating: [:], count: trial.nodeCount + 1)
   }
 
-  /// Boots the probes, with empty rings. A ring meets no faults.
+  /// Boots the probes, with empty rings.
   func start() throws {
-    trial.cancelHandOver()
     try trial.always { trial.boot(trial.nodes) }
     for node in trial.nodes { try begin(firstHash, at: node) }
   }
@@ -55,10 +54,10 @@ final class PlacementRun: Workload {
     _ = try ask(.add(NodeID(server), weight: weight), at: node)
   }
 
-  /// Adds servers with weight 1. In a composed seed, each has a weight of its own, which it may get by a second `add`.
+  /// Adds servers with the weights that the swarm draws, usually 1. A server may get its weight by a second `add`.
   func add(_ servers: [Int], at node: Int = 1) throws {
     for server in servers {
-      if trial.isComposed, trial.choices.chance(partsPerMillion: 300_000) {
+      if Swarm(trial).shapeHas("second-add"), trial.choices.chance(partsPerMillion: 300_000) {
         try add(server, weight: trial.choices.next(in: 1...4), at: node)
       }
       try add(server, weight: Swarm(trial).shape("weight-\(server)", 1, in: 1...4), at: node)

@@ -8,9 +8,9 @@ extension RegisterClients {
 
   func injectFaults(rounds: Int) throws { try injectFaults(rounds: rounds, expendable: []) }
 
-  /// - Parameter expendable: The nodes of which an extended seed may lose one.
+  /// - Parameter expendable: The nodes of which lasting faults may lose one.
   func injectFaults(rounds: Int, expendable: [Int]) throws {
-    let nemesis = Swarm(trial).storeNemesis()
+    let nemesis = Swarm(trial).storeNemesis(allowsWrongClocks: true)
     nemesis.lasting.expendable = expendable
     try nemesis.run(rounds: rounds, milliseconds: 100...500) { try work(milliseconds: $0) }
   }

@@ -12,7 +12,8 @@ final class RegisterClients: ClientWorkload {
   /// An operation's details are its index in the history.
   let pool: ClientPool<Int>
   let checker: RegisterChecker
-  private let keys: Int
+  /// How many keys the random requests use.
+  let keys: Int
   /// How many puts each client has made.
   private var writeCounts: [Int]
   private var writes = 0
@@ -102,7 +103,7 @@ final class RegisterClients: ClientWorkload {
   func requireHalfWrittenPut(_ key: Int) throws {
     let holders = trial.choices.shuffled(try locate(key))
     // A deletion shows only over an earlier value, and a crash right after the first write leaves the fewest copies.
-    let overwrites = trial.isComposed
+    let overwrites = Swarm(trial).shape("overwrites", false, or: true, true, true)
     if overwrites {
       _ = try perform(.put, key, through: holders[0])
       try trial.pass(milliseconds: 100)
@@ -178,11 +179,11 @@ final class RegisterClients: ClientWorkload {
     case .put:
       writes += 1
       writeCounts[number] += 1
-      // Numbers that increase across all clients would happen to work as timestamps.
-      let writeNumber = trial.isExtended || trial.isComposed ? writeCounts[number] : writes
-      let deletes = trial.isComposed && trial.choices.chance(partsPerMillion: deletionsPartsPerMillion)
+      let deletes =
+        deletionsPartsPerMillion > 0 && trial.choices.chance(partsPerMillion: deletionsPartsPerMillion)
       let value = deletes ? nil : values.value("v\(writes)", &trial.choices)
-      let version = StoreVersion(WriteID(client: number + 1, number: writeNumber), value)
+      // Numbers that increase across all clients would happen to work as timestamps.
+      let version = StoreVersion(WriteID(client: number + 1, number: writeCounts[number]), value)
       body = .put(name, version, contexts?[number][name] ?? .none, .linearizable)
       input = value.map { .put(name, $0) } ?? .delete(name)
     }

@@ -44,7 +44,7 @@ extension StoreBehaviour {
     }
     drawsQuorumSizes = swarm.shapeHas("quorum-sizes")
     usesOneCoordinator = swarm.shape("one-coordinator", false, or: false, false, true)
-    if swarm.trial.isExtended, swarm.enables("one-time-clients") { oneTimeClients = 24 }
+    oneTimeClients = swarm.shape("one-time-clients", 0, in: 0...40)
   }
 
   /// These clients with one key and quorums that tolerate a lost node, if the seed loses one.

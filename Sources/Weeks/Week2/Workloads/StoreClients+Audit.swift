@@ -14,11 +14,14 @@ extension StoreClients {
     try trial.restartForAudit(reachable)
     if level == .membership { try requirePlacement(viewService) }
     for key in histories.indices { try readBack(key) }
+    if topics.contains(.quorumSizes) {
+      try checker.requireQuorums(replicas: histories.map { try locate($0.key, askingNode: reachable[0]) })
+    }
 
     let key = trial.choices.next(in: 0...histories.count - 1)
-    try requireConcurrentRequests(key, through: trial.choices.element(of: reachable))
+    try sendConcurrentRequests(key, through: trial.choices.element(of: reachable))
     try readBack(key)
-    if trial.isComposed { try deleteAndWriteAgain(key) }
+    if Swarm(trial).shapeHas("deletion-after-restart") { try deleteAndWriteAgain(key) }
     if level == .hintedHandoff {
       try useFallbackReplica(of: key)
       try requireAgreement()
@@ -29,10 +32,9 @@ extension StoreClients {
     try manyKeys?.requireSample(
       through: trial.choices.element(of: reachable), quorum: survivingReplicas,
       citing: level == .membership ? .restartAfterChanges : .acknowledgedWritesVisible)
-    if trial.isComposed, level == .readRepair, trial.lostNodes.isEmpty {
-      try writeAfterUnreplicatedDeletion(key)
-    }
     guard trial.lostNodes.isEmpty else { return }
+    if topics.contains(.contextOfDeletion) { try writeAfterUnreplicatedDeletion(key) }
+    if topics.contains(.partitioning) { try requirePartitioning() }
     let swarm = Swarm(trial)
     if level == .readRepair, swarm.samples("repair-by-read", oneIn: 3) { try requireRepairByRead(of: key) }
     if level == .hintedHandoff, swarm.samples("silence", oneIn: 5) {
@@ -97,16 +99,18 @@ extension StoreClients {
     trial.heal()
   }
 
-  // MARK: Keys named after disk keys
-
-  /// Collects `diskKeys`, in the runs that use them.
+  /// Collects what the checks above need from the trace, in the runs that have them.
   var invariants: [Invariant] {
-    guard Swarm(trial).shape("disk-keys", false, or: false, true) || recordsDiskKeys else { return [] }
+    let participants = Invariant(.everything, checker.participants.see)
     let writes = Invariant(.everything) { [self] event in
       if case .persisted(let key) = event.kind { diskKeys.insert(key) }
     }
-    return [writes]
+    let drawsDiskKeys = topics.contains(.unusualKeys) && Swarm(trial).shapeHas("disk-keys")
+    return (topics.contains(.quorumSizes) ? [participants] : [])
+      + (drawsDiskKeys || recordsDiskKeys ? [writes] : [])
   }
+
+  // MARK: Keys named after disk keys
 
   /// The disk keys that no client has used as a key.
   var unusedDiskKeys: [String] {
@@ -117,7 +121,7 @@ extension StoreClients {
   private func writeKeysNamedAfterDiskKeys() throws {
     let names = Array(trial.choices.shuffled(unusedDiskKeys).prefix(12))
     try endFaultsAndRequests()
-    manyKeys = ManyKeys(trial, named: names, client: 90)
+    manyKeys = ManyKeys(trial, named: names, client: 900)
     try manyKeys?.write(names.indices, quorum: 2, through: reachable)
   }
 }

@@ -38,7 +38,8 @@ extension StoreClients {
     }
   }
 
-  private func settle(_ service: ViewService, _ during: (_ milliseconds: Int) throws -> Bool) throws {
+  /// Lets the clients work until every node has settled the current view.
+  func settle(_ service: ViewService, _ during: (_ milliseconds: Int) throws -> Bool) throws {
     let start = trial.nowMilliseconds
     var calmSince = start + service.delayMilliseconds.upperBound
     let isSettled = try work(

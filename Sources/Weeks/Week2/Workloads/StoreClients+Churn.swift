@@ -26,19 +26,20 @@ extension StoreClients {
     let members = isResumed ? service.next ?? service.members : drawMembers(after: service.members, swarm)
     let leavers = (isResumed ? service.concerned : service.members).filter { !members.contains($0) }
     let leaver = leavers.first
-    let nemesis = swarm.storeNemesis()
+    let nemesis = swarm.storeNemesis(allowsWrongClocks: topics.contains(.wrongClocks))
     nemesis.preferredVictim = { leaver }
     try nemesis.run(rounds: 2, milliseconds: 50...300) { try work(milliseconds: $0) }
     try overwriteRestingKeys(through: leaver ?? trial.choices.element(of: reachable))
     service.delayMilliseconds = swarm.setting("view-delay", 0...1_500, or: 0...0)
     var steps = swarm.setting("faults-during-change", 10, or: 0)
     let (total, interval) = (steps, 300)
+    let joinersCoordinate = swarm.shapeHas("joiners-coordinate")
     var isRepaired = false
     nemesis.begin()
     if !isResumed { service.open(members) }
     try finishChange(service) { milliseconds in
       // A joining node can coordinate once it has the view.
-      if trial.isComposed, service.next != nil {
+      if joinersCoordinate, service.next != nil {
         reachable = service.concerned.filter {
           service.members.contains($0) || !service.unsettled.contains($0)
         }

@@ -16,10 +16,8 @@ extension StoreClients {
     for key in 0..<behaviour.keys {
       let holders = try locate(name(of: key), askingNode: reachable[0])
       var replicas: [Convergence.Replica] = []
-      // A hint for a replica that stays down need not reach the other replicas.
-      let hasAllReplicas = holders.allSatisfy(reachable.contains)
       for holder in holders where reachable.contains(holder) {
-        let words = try requireVersions(of: key, at: holder, knowsEverything: hasAllReplicas).filter {
+        let words = try requireVersions(of: key, at: holder).filter {
           $0.value != nil
         }
         .map { "\($0.write)" }.sorted().joined(separator: " ")
@@ -31,7 +29,7 @@ extension StoreClients {
     try checker.checkHistories()
   }
 
-  /// In some composed seeds, requests for other keys keep arriving, which must not postpone the background work.
+  /// In some runs, requests for other keys keep arriving, which must not postpone the background work.
   private func awaitAgreement() throws {
     guard Swarm(trial).shape("busy-convergence", false, or: false, false, true) else {
       return try trial.advance(milliseconds: StoreBounds.agreementMilliseconds)
@@ -41,6 +39,17 @@ extension StoreClients {
       writeBackgroundKeys()
       try trial.advance(milliseconds: interval)
     }
+  }
+
+  /// Requires a node, asked alone, to have the latest write of those keys of which it is a replica.
+  func requireOwnKeys(
+    among keys: Range<Int>, of store: ManyKeys, at node: Int, citing requirement: Requirement
+  ) throws {
+    trial.isolateToProbe(node)
+    let lists = try locate(keys.map(store.key), askingNodes: [node])[node, default: []]
+    let ownKeys = zip(keys, lists).filter { $1.contains(node) }.map(\.0)
+    try store.requireNewest(ownKeys, through: node, citing: requirement)
+    trial.heal()
   }
 
   /// Requires one read of all surviving replicas to repair them.

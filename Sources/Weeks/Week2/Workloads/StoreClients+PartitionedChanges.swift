@@ -21,7 +21,7 @@ extension StoreClients {
     let holders = try shuffledReplicas()
     try changeWithSplitViews(
       service, to: service.members.filter { $0 != holders[0] }, behind: Array(holders.prefix(2)),
-      openMilliseconds: trial.choices.element(of: [4_000, 15_000, 60_000]))
+      openMilliseconds: trial.choices.element(of: [15_000, 60_000]))
     return holders
   }
 
@@ -129,6 +129,29 @@ extension StoreClients {
         trial.heal()
       })
     trial.crash(holders[0])
+  }
+
+  /// Loses one of the two replicas that got a write after the key's transfer. The other must transfer the key again.
+  func reopenChangeAfterLoss(_ service: ViewService) throws {
+    let (all, holders) = (service.members, try shuffledReplicas())
+    let (joiner, survivor, lost) = (holders[0], holders[1], holders[2])
+    try change(service, to: all.filter { $0 != joiner })
+    service.open(all)
+    try settle(service) { _ in false }
+    try checker.requireCurrentMembers(locate(name(of: 0), askingNode: survivor), of: 0, reportedBy: survivor)
+    try read(0, through: survivor)
+    trial.partition([[survivor, lost], trial.nodes.filter { $0 != survivor && $0 != lost }])
+    try write(0, through: survivor)
+    // Until the coordinator stops retrying, it could deliver the write without a transfer.
+    try trial.advance(milliseconds: StoreBounds.answerMilliseconds)
+    trial.crash(lost)
+    trial.heal()
+    try change(service, to: all.filter { $0 != lost }, lost: [lost])
+    let others = try shuffledReplicas().filter { $0 != survivor }
+    trial.isolate(trial.nodes.filter { !others.contains($0) })
+    try requireRead(0, by: 1, through: others[0], nodes: others.count)
+    trial.heal()
+    try checker.checkHistories()
   }
 
   private func awaitEarlySettling(_ service: ViewService, restarting nodes: [Int]) throws {

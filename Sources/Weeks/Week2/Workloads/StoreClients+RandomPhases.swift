@@ -25,7 +25,7 @@ extension StoreClients {
 
   /// Lets the clients work under random faults, ends those, and runs every check of the level.
   ///
-  /// - Parameter expendable: The nodes of which an extended seed may lose one.
+  /// - Parameter expendable: The nodes of which lasting faults may lose one.
   func endureFaults(rounds: Int, expendable: [Int]) throws {
     try injectFaults(rounds: rounds, expendable: expendable)
     try trial.withoutHandOver(recover)
@@ -36,7 +36,7 @@ extension StoreClients {
   private func injectFaults(rounds: Int, expendable: [Int]) throws {
     let swarm = Swarm(trial)
     behaviour.drawsQuorumKinds = level == .hintedHandoff && swarm.shapeHas("quorum-kinds")
-    let nemesis = swarm.storeNemesis()
+    let nemesis = swarm.storeNemesis(allowsWrongClocks: topics.contains(.wrongClocks))
     if swarm.losesNode { nemesis.lasting.expendable = expendable }
     try nemesis.run(rounds: rounds, milliseconds: 50...600) { try work(milliseconds: $0) }
     reachable = survivors
@@ -51,21 +51,26 @@ extension StoreClients {
     switch level {
     case .membership: return
     case .quorums:
+      if Swarm(trial).shapeHas("reads-after-faults") { try requireReadsOfAllReplicas() }
       try work(untilSucceeded: 20)
       try close()
     case .readRepair:
-      if trial.isComposed {
-        try trial.pass(milliseconds: 1)
-        try settle()
-        for key in histories.indices { try requireRepair(of: key) }
-        try repairCluster()
-      }
+      try endFaultsAndRequests()
+      for key in histories.indices { try requireRepair(of: key) }
       try work(untilSucceeded: 20)
       try close()
       try requireRepair(of: 0)
     case .antiEntropy, .hintedHandoff:
       try requireAgreement()
       try work(untilSucceeded: 20)
+    }
+  }
+
+  /// A coordinator must use a replica as soon as that is reachable again, however long it was not.
+  private func requireReadsOfAllReplicas() throws {
+    try endFaultsAndRequests()
+    for node in reachable {
+      try requireRead(0, by: 0, through: node, quorum: survivingReplicas, nodes: survivingReplicas)
     }
   }
 
@@ -107,23 +112,40 @@ extension StoreClients {
 
   /// Sends every reachable node a write of a new key, and ignores the replies.
   func writeBackgroundKeys() {
-    for node in reachable {
-      backgroundWrites += 1
-      let version = StoreVersion(WriteID(client: 91, number: backgroundWrites), "v")
-      let key = Self.backgroundPrefix + String(backgroundWrites)
-      trial.send(StoreRequest.put(key, version, .none, .strict(1)), to: node, client: 91, isStep: true)
-    }
+    for node in reachable { writeBackgroundKey("v", through: node) }
   }
 
-  /// Lets a long outage pass. In a composed seed, the reachable nodes serve other keys and restart meanwhile.
+  private func writeBackgroundKey(_ value: String?, through node: Int, afterMicroseconds delay: Int = 0) {
+    backgroundWrites += 1
+    let version = StoreVersion(WriteID(client: 91, number: backgroundWrites), value)
+    let put = StoreRequest.put(Self.backgroundPrefix + String(backgroundWrites), version, .none, .strict(1))
+    trial.send(put, to: node, client: 91, afterMicroseconds: delay, isStep: true)
+  }
+
+  /// Lets an outage pass that may outlast what a store keeps only for some time, or only up to some number.
+  func waitDuringExtremeOutage(usualMilliseconds usual: Int) throws {
+    let swarm = Swarm(trial)
+    if swarm.shapeHas("clocks-jump-ahead", oneIn: 4) {
+      let offset = Swarm.maxClockOffsetMilliseconds * 1_000
+      for node in trial.nodes {
+        trial.command(.setClock(node: node, driftPartsPerMillion: 0, wallOffsetMicroseconds: offset))
+      }
+    }
+    for index in 0..<swarm.shape("deletions-during-outage", 0, in: 0...300) {
+      writeBackgroundKey(nil, through: reachable[index % reachable.count], afterMicroseconds: index * 200)
+    }
+    try waitDuringOutage(milliseconds: swarm.shape("outage", usual, in: 5_000...900_000))
+  }
+
+  /// Lets a long outage pass. In some runs, the reachable nodes serve other keys and restart meanwhile.
   func waitDuringOutage(milliseconds: Int) throws {
     try trial.offerHandOver(beforeWaiting: milliseconds)
+    // A restart would hide an expiry that counts uptime, so the longest outages have none.
+    let hasRestarts = milliseconds <= 120_000 && Swarm(trial).shapeHas("restarts-during-outage")
     try trial.wait(milliseconds: milliseconds) { burst in
       writeBackgroundKeys()
       try trial.advance(milliseconds: burst)
-      if Swarm(trial).shapeHas("restarts-during-outage") {
-        try restart([trial.choices.element(of: reachable)])
-      }
+      if hasRestarts { try restart([trial.choices.element(of: reachable)]) }
     }
   }
 }

@@ -14,11 +14,7 @@ extension StoreClients {
     try trial.weighDisks()
     let before = trial.bytesOnDisk.reduce(0, +)
     try change(viewService, to: viewService.members + [joiner])
-    trial.isolateToProbe(joiner)
-    let lists = try locate(keys.map(store.key), askingNodes: [joiner])[joiner, default: []]
-    try store.requireNewest(
-      keys.filter { lists[$0].contains(joiner) }, through: joiner, citing: .allKeysTransferred)
-    trial.heal()
+    try requireOwnKeys(among: keys, of: store, at: joiner, citing: .allKeysTransferred)
     try trial.advance(milliseconds: StoreBounds.agreementMilliseconds)
     try trial.weighDisks()
     try checker.requireDroppedCopies(afterJoinOf: joiner, bytesBefore: before)

@@ -26,9 +26,11 @@ final class StoreClients: ClientWorkload {
   let viewService: ViewService
   /// What the random phases and the audit may require of the store.
   let level: StoreLevel
+  /// The rules that this scenario tests beyond its level.
+  let topics: Set<StoreTopic>
   /// Keys outside the histories, which the audit reads too.
   var manyKeys: ManyKeys?
-  /// Whether `diskKeys` are collected in every seed, and not only in some composed ones.
+  /// Whether `diskKeys` are collected in every seed, and not only in some.
   var recordsDiskKeys: Bool = false
   /// The keys under which nodes have persisted something.
   var diskKeys: Set<String> = []
@@ -36,16 +38,22 @@ final class StoreClients: ClientWorkload {
   var backgroundWrites: Int = 0
   private let values: StoreValues
 
-  init(_ trial: Trial, _ behaviour: StoreBehaviour = StoreBehaviour(), level: StoreLevel = .quorums) {
+  init(
+    _ trial: Trial, _ behaviour: StoreBehaviour = StoreBehaviour(), level: StoreLevel = .quorums,
+    topics: Set<StoreTopic> = []
+  ) {
     self.level = level
+    self.topics = topics
     viewService = ViewService(trial)
-    values = StoreValues(Swarm(trial))
+    values = topics.contains(.unusualValues) ? StoreValues(Swarm(trial)) : .unique
     let count = behaviour.clients + behaviour.oneTimeClients
     pool = ClientPool(trial, clients: count, timeoutMilliseconds: StoreBounds.answerMilliseconds)
     for index in 0..<behaviour.oneTimeClients { pool.restsUntil[behaviour.clients + index] = 100 * index }
     self.behaviour = behaviour
-    checker = StoreChecker(
-      trial, keys: Swarm(trial).storeKeys(count: behaviour.keys), behaviour.concurrency, viewService)
+    let keys =
+      topics.contains(.unusualKeys)
+      ? Swarm(trial).storeKeys(count: behaviour.keys) : (0..<behaviour.keys).map(Self.key)
+    checker = StoreChecker(trial, keys: keys, behaviour.concurrency, viewService)
     clients = Array(repeating: Client(), count: count)
     reachable = Array(trial.nodes)
   }
@@ -170,8 +178,8 @@ final class StoreClients: ClientWorkload {
     }
   }
 
-  /// Requires three writes and a read of a key to succeed although they are pending on one node together.
-  func requireConcurrentRequests(_ key: Int, through node: Int) throws {
+  /// Sends one node three writes and a read of a key together. With the topic `concurrentRequests`, all must succeed.
+  func sendConcurrentRequests(_ key: Int, through node: Int) throws {
     for client in clients.indices.prefix(4) {
       if client == 1 {
         openRead(key, by: client, through: node, quorum: min(quorums(of: key).read, survivingReplicas))
@@ -181,17 +189,18 @@ final class StoreClients: ClientWorkload {
     }
     let operations = pool.openOperations
     try settle()
+    guard topics.contains(.concurrentRequests) else { return }
     for operation in operations {
       try checker.requireSuccess(
         clients[operation.details.sender].answer, of: operation, oneOf: operations.count)
     }
   }
 
-  /// Requires that a node, asked alone and strictly, answers, and by default that it knows of all that was acknowledged.
-  func requireVersions(of key: Int, at node: Int, knowsEverything: Bool = true) throws -> [StoreVersion] {
+  /// Requires that a node, asked alone and strictly, answers and knows of all that was acknowledged.
+  func requireVersions(of key: Int, at node: Int) throws -> [StoreVersion] {
     trial.isolateToProbe(node)
     let answer = try requireSuccess(of: checker.probing(key, at: node), nodes: 1) {
-      try read(key, through: node, quorum: 1, knowsEverything: knowsEverything)
+      try read(key, through: node, quorum: 1, knowsEverything: true)
     }
     trial.heal()
     guard case .found(let versions) = answer else { return [] }
@@ -301,7 +310,7 @@ final class StoreClients: ClientWorkload {
     else { return }
     let up = reachable.filter { trial.isUp[$0] }
     guard
-      let node = trial.isComposed
+      let node = Swarm(trial).shapeHas("retries-through-any-node")
         ? trial.choices.shuffled(up).first : up.first(where: { $0 != operation.attempts.last?.node })
     else { return }
     checker.histories[details.key].writes[place].isRepeated = true

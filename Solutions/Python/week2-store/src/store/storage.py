@@ -28,6 +28,8 @@ class Storage:
         self.changed_keys: set[str] = set()
         # The keys that have changed since their transfer to the new owners may have started.
         self.late_keys: set[str] = set()
+        # Each hint as the last round of handoff found it, and how many rounds have found it so.
+        self.hint_ages: dict[tuple[NodeId, str], tuple[Record, int]] = {}
 
     def load(self, disk: Disk) -> None:
         self.issuer = disk.get(ISSUER_KEY, self.issuer)
