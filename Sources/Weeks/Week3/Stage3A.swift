@@ -13,10 +13,10 @@ extension Stage {
     "3A.append", "any node accepts appends; records stay in order per key", points: 2,
     bound:
       "each request succeeds within \(LogBounds.successMilliseconds) ms; at most 10 % of records duplicated",
-    program: "log",
-    clusterSizes: [3]
+    seeds: 32, program: "log", clusterSizes: [3], fullSeeds: FullSeeds(handsOver: false)
   ) { trial in
-    let clients = LogClients(trial, LogBehaviour(topics: ["orders", "payments"], isAudited: false))
+    let behaviour = LogBehaviour(topics: ["orders", "payments"], isAudited: false)
+    let clients = LogClients(trial, behaviour, closingWith: [.partitioning])
     clients.maxDuplicatePercent = 10
     return clients
   } script: { trial, clients in
@@ -29,10 +29,10 @@ extension Stage {
 
   private static let place = Scenario(
     "3A.place", "every process computes the same partition and owner", points: 1,
-    bound: "each append answered within \(LogBounds.placingMilliseconds) ms", seeds: 20, program: "log",
-    clusterSizes: [3], isScattered: true
+    bound: "each append answered within \(LogBounds.placingMilliseconds) ms", seeds: 16, program: "log",
+    clusterSizes: [3], isScattered: true, fullSeeds: FullSeeds(handsOver: false)
   ) { trial in
-    let clients = LogClients(trial)
+    let clients = LogClients(trial, closingWith: [.unusualRecords, .longPartition, .partitioning])
     clients.maxDuplicatePercent = 10
     return clients
   } script: { trial, clients in
@@ -46,11 +46,11 @@ extension Stage {
   }
 
   private static let poll = Scenario(
-    "3A.poll", "polling from the next offset skips no record", points: 1, program: "log",
-    clusterSizes: [3]
+    "3A.poll", "polling from the next offset skips no record", points: 1, seeds: 32, program: "log",
+    clusterSizes: [3], fullSeeds: FullSeeds(handsOver: false)
   ) { trial in
-    let clients = LogClients(trial, LogBehaviour(producers: 2, keys: 3, isAudited: false))
-    trial.cancelHandOver()
+    let behaviour = LogBehaviour(producers: 2, keys: 3, isAudited: false)
+    let clients = LogClients(trial, behaviour, closingWith: [.partitioning])
     clients.maxDuplicatePercent = 10
     return clients
   } script: { trial, clients in
@@ -65,14 +65,15 @@ extension Stage {
       ).next
     }
   }
-  .composed()
 
   private static let spread = Scenario(
     "3A.spread", "one node is down; the other partitions stay available", points: 1,
-    bound: "reply `.unknown` within \(LogBounds.answerMilliseconds) ms if the owner is down", seeds: 30,
-    program: "log", clusterSizes: [3],
-    workload: { LogClients($0, LogBehaviour(topics: LogClients.spreadTopics)) }
-  ) { trial, clients in
+    bound: "reply `.unknown` within \(LogBounds.answerMilliseconds) ms if the owner is down", seeds: 16,
+    program: "log", clusterSizes: [3], fullSeeds: FullSeeds(handsOver: false)
+  ) { trial in
+    LogClients(
+      trial, LogBehaviour(topics: LogClients.spreadTopics), closingWith: [.equalRecords, .partitioning])
+  } script: { trial, clients in
     try clients.work(milliseconds: 200)
     try clients.drain()
     for node in trial.choices.shuffled(Array(trial.nodes)) {
@@ -91,10 +92,10 @@ extension Stage {
   .reaching("a broker serves some partitions while others are unavailable")
 
   private static let crash = Scenario(
-    "3A.crash", "nodes crash between effects; acknowledged data survives", points: 2,
+    "3A.crash", "nodes crash between effects; acknowledged data survives", points: 2, seeds: 96,
     program: "log", clusterSizes: [3]
   ) { trial in
-    let clients = LogClients(trial, LogBehaviour(members: 2))
+    let clients = LogClients(trial, LogBehaviour(members: 2), closingWith: [.equalRecords, .partitioning])
     trial.reachSituationAtCrashInHandler()
     return clients
   } script: { trial, clients in
@@ -113,19 +114,18 @@ extension Stage {
     for _ in 0..<2 { try clients.crashBeforeLastWrite(andFetch: LogClients.group(of: "orders")) }
   }
   .reaching("a node crashes between two effects of a handler")
-  .composed()
 
   private static let groups = Scenario(
     "3A.groups", "members join, leave and time out; the group rebalances", points: 3,
     bound: "a member is removed after \(LogBounds.expiryMilliseconds) ms without rejoining", program: "log",
-    clusterSizes: [3],
-    workload: { LogClients($0) }
+    clusterSizes: [3], fullSeeds: FullSeeds(handsOver: false),
+    workload: { LogClients($0, closingWith: [.independentGroups, .departure]) }
   ) { trial, clients in
-    let group = LogClients.group(of: "orders")
-    var members = GroupMembers(clients, group, testsLimits: trial.isComposed)
-    trial.cancelHandOver()
-    if trial.isExtended || trial.isComposed { try members.requireSlowMembersToStay() }
+    let swarm = Swarm(trial)
+    var members = GroupMembers(clients, LogClients.group(of: "orders"))
+    if swarm.shapeHas("slow-members") { try members.requireSlowMembersToStay() }
     for round in 0..<6 {
+      if swarm.shapeHas("clock-jumps") { for node in trial.nodes { trial.jumpWallClock(of: node) } }
       switch trial.choices.next(in: 0...2) {
       case 0 where members.view.present.count > 1: try members.leave()
       case 1 where members.view.present.count > 1: try members.timeOut()
@@ -134,16 +134,14 @@ extension Stage {
       try members.requireSharing()
       try members.requireCommits()
     }
-    if trial.isExtended { try members.requireVanishedMembersToExpire() }
+    if swarm.shapeHas("vanishing-members") { try members.requireVanishedMembersToExpire() }
     if members.hasReassignedAfterTimeout { trial.reachSituation() }
   }
   .reaching("a member times out, and the others take over its partitions")
-  .extended(oneIn: 4)
-  .composed()
 
   private static let offsets = Scenario(
     "3A.offsets", "commits are durable and monotonic; stale ones are rejected", points: 2,
-    seeds: 60, program: "log", clusterSizes: [3]
+    seeds: 48, program: "log", clusterSizes: [3]
   ) { trial in
     let clients = LogClients(
       trial,
@@ -161,14 +159,14 @@ extension Stage {
     if commits.contains(where: { $0.end != .committed && $0.end != .unknown }) { trial.reachSituation() }
   }
   .reaching("a broker refuses a commit")
-  .composed()
 
   private static let retain = Scenario(
-    "3A.retain", "retention deletes old records but keeps unconsumed ones", points: 2, seeds: 50,
-    program: "log",
-    clusterSizes: [3],
-    workload: { LogClients($0, LogBehaviour(members: 1, retentionsPartsPerMillion: 100_000)) }
-  ) { trial, clients in
+    "3A.retain", "retention deletes old records but keeps unconsumed ones", points: 2, seeds: 48,
+    program: "log", clusterSizes: [3]
+  ) { trial in
+    let behaviour = LogBehaviour(members: 1, retentionsPartsPerMillion: 100_000)
+    return LogClients(trial, behaviour, closingWith: [.independentGroups])
+  } script: { trial, clients in
     let group = ConsumerGroup("audit", of: "orders")
     let joins = trial.choices.chance(partsPerMillion: 500_000)
     if joins { try clients.join(group, "a1", through: 1) }
@@ -183,27 +181,26 @@ extension Stage {
     try clients.requireNewRecordsToStay()
   }
   .reaching("retention keeps old records because a group has not committed them")
-  .composed()
 
   private static let chaos = Scenario(
-    "3A.chaos", "crashes and network partitions under load", points: 1, program: "log",
-    clusterSizes: [3], faultRounds: 12
+    "3A.chaos", "crashes and network partitions under load", points: 1, seeds: 96, program: "log",
+    clusterSizes: [3], fullSeeds: FullSeeds(lastingFaultsOneIn: 2), faultRounds: 12
   ) { trial in
     let swarm = Swarm(trial)
     let clients = LogClients(
       trial,
       LogBehaviour(
         topics: swarm.subset("topics", of: ["orders", "payments"]),
-        producers: swarm.setting("producers", 2, or: trial.isExtended ? 8 : 1),
+        producers: swarm.setting("producers", 2, or: swarm.shape("extreme-producers", 1, or: 1, 8)),
         members: swarm.rate("members", 2, or: 4), keys: swarm.setting("keys", 5, or: 1),
         foreignPartsPerMillion: swarm.rate("foreign-commits", 100_000, or: 400_000),
         absencePartsPerMillion: swarm.rate("absences", 30_000, or: 150_000),
         retentionsPartsPerMillion: swarm.rate("retention", 30_000, or: 500_000),
         restMilliseconds: swarm.setting("think-time", 0...40, or: 0...300),
-        maxRetained: swarm.setting("retained", 20, or: 0)))
+        maxRetained: swarm.setting("retained", 20, or: 0)), closingWith: [.partitioning])
     return clients
   } epilogue: { trial, clients in
-    guard trial.isExtended, !Swarm(trial).enables("no-lost-broker") else { return }
+    guard Swarm(trial).losesNode else { return }
     // Partitions are not replicated, so from here on requests need a reply but may fail.
     trial.crashForever(trial.choices.next(in: trial.nodes))
     trial.note(situation: "node-never-returns")
@@ -212,6 +209,4 @@ extension Stage {
     try clients.drain()
     try clients.checker.checkHistories()
   }
-  .extended(oneIn: 5)
-  .composed(oneIn: 3)
 }

@@ -18,10 +18,9 @@ extension Stage {
       each reply within \(OrderBounds.answerMilliseconds) ms; each event published within \
       \(OrderBounds.calmPublishMilliseconds) ms
       """,
-    seeds: 50, program: "orders", clusterSizes: [1]
+    seeds: 48, program: "orders", clusterSizes: [1], fullSeeds: FullSeeds(handsOver: false)
   ) { trial in
     let clients = OrderClients(trial)
-    trial.cancelHandOver()
     clients.publishMilliseconds = OrderBounds.calmPublishMilliseconds
     return clients
   } script: { _, clients in
@@ -29,18 +28,18 @@ extension Stage {
   } epilogue: { _, clients in
     try clients.requireIdleRelay()
   }
-  .composed()
 
   private static let again = Scenario(
     "3B.again", "keys are reused: in flight, after a crash, for another order", points: 4,
-    bound: "each reply within \(OrderBounds.answerMilliseconds) ms", seeds: 60, program: "orders",
-    clusterSizes: [1]
+    bound: "each reply within \(OrderBounds.answerMilliseconds) ms", seeds: 32, program: "orders",
+    clusterSizes: [1], fullSeeds: FullSeeds(handsOver: false)
   ) { trial in
-    let clients = OrderClients(trial, clients: trial.isExtended ? 9 : 4)
-    clients.restMilliseconds = trial.isExtended ? 0...40 : 0...4
-    trial.cancelHandOver()
+    let count = Swarm(trial).shape("concurrent-requests", 3, in: 2...24)
+    let clients = OrderClients(trial, clients: count + 1)
+    clients.restMilliseconds = 0...(count > 3 ? 10 * count : 4)
     return clients
   } script: { trial, clients in
+    let prefix = Swarm(trial).shape("key-prefix", "r", or: "a, b:c/d|", String(repeating: "k", count: 300))
     for round in 0..<5 {
       let order = Order(item: "book", quantity: 1)
       let other = Order(item: "lamp", quantity: trial.choices.next(in: 1...2))
@@ -49,7 +48,7 @@ extension Stage {
         let isOther = client > 0 && trial.choices.chance(partsPerMillion: 300_000)
         let user = client == 2 && trial.choices.chance(partsPerMillion: 500_000) ? "ben" : "ana"
         if trial.takes(.request) {
-          clients.place(isOther ? other : order, user: user, key: "r\(round)", by: client)
+          clients.place(isOther ? other : order, user: user, key: "\(prefix)\(round)", by: client)
         }
       }
       try clients.work(milliseconds: trial.choices.next(in: 1...60))
@@ -60,16 +59,14 @@ extension Stage {
       try clients.settle()
     }
     if clients.checker.hasConcurrentRetry { trial.reachSituation() }
-    if trial.isExtended { try clients.retryOldKeysMuchLater() }
+    try clients.retryOldKeysMuchLater()
   }
   .reaching("a retry arrives before the first request is answered")
-  .extended(oneIn: 10)
-  .composed()
 
   private static let between = Scenario(
     "3B.between", "the service crashes between any two effects", points: 4,
     bound: "all events published within \(OrderBounds.publishMilliseconds / 1_000) s of the last fault",
-    program: "orders", clusterSizes: [1]
+    seeds: 96, program: "orders", clusterSizes: [1]
   ) { trial in
     let clients = OrderClients(trial)
     trial.reachSituationAtCrashInHandler()
@@ -84,17 +81,17 @@ extension Stage {
     try clients.workUntilCrash(withinMilliseconds: 300)
   }
   .reaching("a node crashes between two effects of a handler")
-  .composed()
 
   private static let away = Scenario(
     "3B.away", "orders are accepted while the log is down or unreachable", points: 3,
-    bound: "each reply within \(OrderBounds.answerMilliseconds) ms", seeds: 70, program: "orders",
+    bound: "each reply within \(OrderBounds.answerMilliseconds) ms", seeds: 48, program: "orders",
     clusterSizes: [1]
   ) { trial in
     let clients = OrderClients(trial)
     clients.restMilliseconds = 0...150
     return clients
   } script: { trial, clients in
+    if Swarm(trial).shapeHas("long-outage") { return try clients.holdOutage(ofOneOf: [OrderClients.log]) }
     for _ in 0..<3 {
       if trial.choices.chance(partsPerMillion: 500_000) {
         trial.crash(OrderClients.log)
@@ -110,16 +107,13 @@ extension Stage {
       trial.heal()
       try clients.work(milliseconds: trial.choices.next(in: 0...300))
     }
-    try clients.holdOutage(ofOneOf: [OrderClients.log])
   }
   .reaching("an order is accepted while the log is unavailable")
-  .extended(oneIn: 12)
-  .composed()
 
   private static let late = Scenario(
     "3B.late", "messages to and from the log are lost, duplicated, delayed", points: 3,
     bound: "all events published within \(OrderBounds.publishMilliseconds / 1_000) s of the last fault",
-    seeds: 80, program: "orders", clusterSizes: [1],
+    seeds: 128, program: "orders", clusterSizes: [1],
     workload: { OrderClients($0) }
   ) { trial, clients in
     for _ in 0..<3 {
@@ -145,25 +139,22 @@ extension Stage {
     try clients.work(milliseconds: 400)
   }
   .reaching("an acknowledgement for the previous incarnation arrives after a restart")
-  .composed()
 
   private static let chaos = Scenario(
     "3B.chaos", "all faults combined", points: 3,
     bound: "all events published within \(OrderBounds.publishMilliseconds / 1_000) s of the last fault",
-    program: "orders", clusterSizes: [1]
+    seeds: 96, program: "orders", clusterSizes: [1], fullSeeds: FullSeeds(lastingFaultsOneIn: 2)
   ) { trial in
     let swarm = Swarm(trial)
     let clients = OrderClients(trial, clients: swarm.setting("clients", 3, or: 1, 6))
     clients.restMilliseconds = swarm.setting("think-time", 0...80, or: 0...30, 0...1_000)
-    clients.checker.mayAbandonRequests = trial.isExtended && swarm.enables("vanishing-clients")
+    clients.checker.mayAbandonRequests = swarm.shapeHas("vanishing-clients")
     return clients
   } script: { trial, clients in
     try clients.injectFaults(rounds: 12)
-    if trial.isExtended, !Swarm(trial).enables("no-catalogue-outage") {
+    if Swarm(trial).shapeHas("catalogue-outage", oneIn: 8) {
       clients.checker.isCatalogueReachable = false
       try clients.holdOutage(ofOneOf: [OrderClients.catalogue])
     }
   }
-  .extended(oneIn: 6)
-  .composed(oneIn: 3)
 }

@@ -21,7 +21,8 @@ extension Stage {
 
   private static let calm = Scenario(
     "3C.calm", "inventory reserves ordered items and commits its offsets", points: 3,
-    bound: calmBound, seeds: 50, program: "inventory", clusterSizes: [1]
+    bound: calmBound, seeds: 32, program: "inventory", clusterSizes: [1],
+    fullSeeds: FullSeeds(handsOver: false)
   ) { trial in
     let clients = ConsumerClients(trial, .inventory)
     clients.mix.repeatsPercent = 0
@@ -33,25 +34,20 @@ extension Stage {
 
   private static let twice = Scenario(
     "3C.twice", "events are redelivered much later and arrive out of order", points: 3,
-    bound: calmBound, seeds: 70, program: "inventory", clusterSizes: [1]
+    bound: calmBound, seeds: 32, program: "inventory", clusterSizes: [1],
+    fullSeeds: FullSeeds(handsOver: false)
   ) { trial in
     let clients = ConsumerClients(trial, .inventory)
     clients.mix = .init(restMilliseconds: 0...20, repeatsPercent: 30, overtakenPercent: 30)
-    trial.cancelHandOver()
     clients.settleMilliseconds = ConsumerBounds.calmMilliseconds
     return clients
-  } script: { trial, clients in
+  } script: { _, clients in
     try clients.work(milliseconds: 1_500)
-    if trial.isExtended {
-      try trial.waitLong { try clients.work(milliseconds: $0) }
-      try clients.work(milliseconds: 100)
-    }
+    try clients.ageOrders()
     clients.placeWithheldOrders()
     clients.repeatEvents(40)
     try clients.work(milliseconds: 200)
   }
-  .extended(oneIn: 20)
-  .composed()
 
   private static let between = Scenario(
     "3C.between", "the inventory service crashes between any two effects", points: 3, bound: settleBound,
@@ -65,47 +61,44 @@ extension Stage {
     for _ in 0..<8 {
       trial.planCrash(of: clients.service.node, withinNext: 6, of: [.persisted, .persisted, .sent])
       try clients.work(milliseconds: trial.choices.next(in: 50...500), untilCrashOf: [clients.service.node])
+      if Swarm(trial).shapeHas("retention") { try clients.deleteCommittedRecords() }
       try trial.endCrashes()
     }
   }
   .reaching("a node crashes between two effects of a handler")
-  .composed()
 
   private static let members = Scenario(
     "3C.members", "an idle member takes partitions mid-batch, then disappears", points: 3,
-    bound: settleBound, seeds: 80, program: "inventory", clusterSizes: [1]
+    bound: settleBound, seeds: 96, program: "inventory", clusterSizes: [1]
   ) { trial in
     let clients = ConsumerClients(trial, .inventory)
-    clients.mix.restMilliseconds = trial.isExtended ? 0...50 : 0...15
+    clients.mix.restMilliseconds = 0...15
     return clients
   } script: { trial, clients in
-    for _ in 0..<3 where !trial.isExtended {
+    if Swarm(trial).shapeHas("late-replies") { return try clients.rebalanceWithLateReplies() }
+    for _ in 0..<3 {
       try clients.work(milliseconds: trial.choices.next(in: 100...400))
       clients.addIdleMember()
       try clients.work(milliseconds: trial.choices.next(in: 50...1_500))
       clients.removeIdleMember(leaving: trial.choices.chance(partsPerMillion: 600_000))
     }
-    if trial.isExtended { try clients.rebalanceWithLateReplies() }
   } epilogue: { trial, clients in
     if trial.sentCount(like: ConsumerClients.refusal) > 0 { trial.reachSituation() }
   }
   .reaching("the log refuses a commit after a rebalance")
-  .extended(oneIn: 4)
-  .composed()
 
   private static let pay = Scenario(
     "3C.pay", "each order is charged once and refunded at most once", points: 3, bound: calmBound,
-    seeds: 60, program: "payments", clusterSizes: [1]
+    seeds: 32, program: "payments", clusterSizes: [1], fullSeeds: FullSeeds(handsOver: false)
   ) { trial in
     let clients = ConsumerClients(trial, .payments)
     clients.mix = .init(restMilliseconds: 0...80, repeatsPercent: 25, overtakenPercent: 20)
-    trial.cancelHandOver()
     clients.settleMilliseconds = ConsumerBounds.calmMilliseconds
     return clients
   } script: { _, clients in
     try clients.work(milliseconds: 1_500)
+    try clients.ageOrders()
   }
-  .composed()
 
   private static let unsure = Scenario(
     "3C.unsure", "provider messages lost, duplicated or late; service crashes",
@@ -115,10 +108,15 @@ extension Stage {
     clients.mix = .init(restMilliseconds: 0...40, repeatsPercent: 10, overtakenPercent: 35)
     return clients
   } script: { trial, clients in
+    if Swarm(trial).shapeHas("long-outage", oneIn: 4) {
+      let provider = ConsumerClients.provider
+      return try clients.holdOutage(ofOneOf: [provider, provider, NodeID.log.number])
+    }
     // The service crashes while it has nothing else for the provider. Its orders may be returned before it restarts.
     for _ in 0..<2 {
       trial.planCrashBeforeLastWrite(of: clients.service.node)
       try clients.work(milliseconds: 200, untilCrashOf: [clients.service.node])
+      if Swarm(trial).shapeHas("retention") { try clients.deleteCommittedRecords() }
       if trial.choices.chance(partsPerMillion: 500_000) { clients.returnAll() }
       try trial.endCrashes()
     }
@@ -140,18 +138,17 @@ extension Stage {
       try clients.work(milliseconds: trial.choices.next(in: 50...600), untilCrashOf: [clients.service.node])
       try trial.endCrashes()
     }
-    try clients.holdOutage(ofOneOf: [ConsumerClients.provider, ConsumerClients.provider, NodeID.log.number])
   } epilogue: { trial, clients in
     if trial.sentCount(like: .transferred(id: "")) > clients.checker.transfers.count {
       trial.reachSituation()
     }
   }
   .reaching("the provider receives a transfer that it has already executed")
-  .extended(oneIn: 12)
-  .composed()
 
   private static let chaos = Scenario(
-    "3C.chaos", "all faults combined", points: 2, bound: settleBound, program: "payments", clusterSizes: [1]
+    "3C.chaos", "all faults combined", points: 2, bound: settleBound, program: "payments",
+    clusterSizes: [1],
+    fullSeeds: FullSeeds(lastingFaultsOneIn: 2)
   ) { trial in
     let clients = ConsumerClients(trial, .payments)
     let swarm = Swarm(trial)
@@ -166,6 +163,4 @@ extension Stage {
     trial.disturb(NodeID.log.number, clients.service.node)
     try clients.work(milliseconds: 300)
   }
-  .extended(oneIn: 6)
-  .composed(oneIn: 3)
 }

@@ -18,7 +18,7 @@ extension Stage {
 
   private static let calm = Scenario(
     "3D.calm", "every order completes, one step at a time", points: 2,
-    bound: "each order completed within \(SagaBounds.calmMilliseconds) ms", seeds: 50, program: "saga",
+    bound: "each order completed within \(SagaBounds.calmMilliseconds) ms", seeds: 16, program: "saga",
     clusterSizes: [1]
   ) { trial in
     let clients = SagaClients(trial, isFaultFree: true)
@@ -27,11 +27,12 @@ extension Stage {
   } script: { _, clients in
     clients.askForUnknownOrder()
     try clients.work(milliseconds: 1_000)
+    try clients.runManyOrders()
   }
 
   private static let refused = Scenario(
     "3D.refused", "a participant refuses; some compensations need retries", points: 3,
-    bound: decisionBound, seeds: 70, program: "saga", clusterSizes: [1]
+    bound: decisionBound, seeds: 48, program: "saga", clusterSizes: [1]
   ) { trial in
     let clients = SagaClients(trial, isFaultFree: true)
     clients.mix.refusedPercent = 60
@@ -60,7 +61,6 @@ extension Stage {
     try clients.work(milliseconds: 1_000)
   }
   .reaching("a compensation blocks a step that is not done yet")
-  .composed(oneIn: 3)
 
   private static let between = Scenario(
     "3D.between", "the orchestrator crashes between effects; starts are retried", points: 4,
@@ -69,9 +69,11 @@ extension Stage {
     let clients = SagaClients(trial, isFaultFree: false)
     clients.mix = .init(
       refusedPercent: 30, slowPercent: 20, maxPostponements: 2, repeatsPercent: 25, restMilliseconds: 0...120)
+    clients.auditsResumption = true
     trial.reachSituationAtCrashInHandler()
     return clients
   } script: { trial, clients in
+    if Swarm(trial).shapeHas("many-open-sagas", oneIn: 8) { return try clients.restartDuringManySagas() }
     for _ in 0..<8 {
       trial.planCrash(of: SagaClients.service, withinNext: 8)
       try clients.work(milliseconds: trial.choices.next(in: 50...600), untilCrashOf: [SagaClients.service])
@@ -79,11 +81,10 @@ extension Stage {
     }
   }
   .reaching("a node crashes between two effects of a handler")
-  .composed()
 
   private static let late = Scenario(
     "3D.late", "messages sent before an orchestrator crash arrive late", points: 3,
-    bound: settleBound, program: "saga", clusterSizes: [1]
+    bound: settleBound, seeds: 128, program: "saga", clusterSizes: [1]
   ) { trial in
     let clients = SagaClients(trial, isFaultFree: false)
     trial.reachSituation(atRestartWithMessagesFrom: SagaClients.service)
@@ -114,32 +115,30 @@ extension Stage {
     }
   }
   .reaching("the orchestrator restarts while its messages are in flight")
-  .composed()
 
   private static let lost = Scenario(
     "3D.lost", "messages are lost, duplicated or late; participants crash", points: 1,
-    bound: settleBound, seeds: 80, program: "saga", clusterSizes: [1]
+    bound: settleBound, seeds: 96, program: "saga", clusterSizes: [1]
   ) { trial in
     let clients = SagaClients(trial, isFaultFree: false)
     clients.mix = .init(
       refusedPercent: 20, slowPercent: 20, maxPostponements: 2, restMilliseconds: 0...300)
     return clients
   } script: { trial, clients in
-    for _ in 0..<(trial.isExtended ? 1 : 4) {
+    if Swarm(trial).shapeHas("long-outage") { return try clients.holdOutage(ofOneOf: Array(1...4)) }
+    for _ in 0..<4 {
       trial.setAllLinks(.harsh)
       try clients.work(milliseconds: trial.choices.next(in: 200...1_500))
       trial.crash(trial.choices.next(in: 1...4))
       try clients.work(milliseconds: trial.choices.next(in: 50...3_500))
       try trial.endCrashes()
     }
-    try clients.holdOutage(ofOneOf: Array(1...4))
   }
-  .extended(oneIn: 4)
-  .composed()
 
   private static let chaos = Scenario(
-    "3D.chaos", "all faults combined", points: 3, bound: settleBound, program: "saga", clusterSizes: [1],
-    faultRounds: 12
+    "3D.chaos", "all faults combined", points: 3, bound: settleBound, seeds: 80, program: "saga",
+    clusterSizes: [1],
+    fullSeeds: FullSeeds(lastingFaultsOneIn: 2), faultRounds: 12
   ) { trial in
     let clients = SagaClients(trial, isFaultFree: false)
     let swarm = Swarm(trial)
@@ -150,6 +149,4 @@ extension Stage {
       restMilliseconds: swarm.setting("think-time", 0...120, or: 0...1_000))
     return clients
   }
-  .extended(oneIn: 6)
-  .composed(oneIn: 3)
 }

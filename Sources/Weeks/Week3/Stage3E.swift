@@ -20,12 +20,16 @@ extension Stage {
 
   private static let calm = Scenario(
     "3E.calm", "clients deposit, withdraw and read their writes on two nodes", points: 2,
-    bound: calmBound, seeds: 60, program: "accounts", clusterSizes: [2],
-    workload: { AccountClients($0, isFaultFree: true) }
-  ) { _, clients in
+    bound: calmBound, seeds: 32, program: "accounts", clusterSizes: [2]
+  ) { trial in
+    let clients = AccountClients(trial, isFaultFree: true)
+    clients.mix.maxCents = Swarm(trial).shape("max-cents", 2_000, in: 1...100_000_000_000)
+    return clients
+  } script: { _, clients in
     try clients.work(milliseconds: 1_500)
+  } epilogue: { trial, clients in
+    try trial.always { try clients.queryTotalsAfterPause() }
   }
-  .composed()
 
   private static let conflict = Scenario(
     "3E.conflict", "all clients use the same account concurrently", points: 2, bound: calmBound,
@@ -35,8 +39,9 @@ extension Stage {
     clients.mix = .init(
       restMilliseconds: 0...15, accounts: 1, maxCents: 3_000, withdrawalPercent: 60, queryPercent: 20)
     return clients
-  } script: { _, clients in
+  } script: { trial, clients in
     try clients.work(milliseconds: 1_000)
+    try trial.always(clients.withdrawAtBothNodes)
   } epilogue: { trial, clients in
     if trial.sentCount(like: .storeAnswer(.conflict(version: 0), call: 0)) > 0 { trial.reachSituation() }
   }
@@ -44,16 +49,15 @@ extension Stage {
 
   private static let old = Scenario(
     "3E.old", "the store holds events in an old schema", points: 2, bound: calmBound,
-    seeds: 50, program: "accounts", clusterSizes: [2]
+    seeds: 32, program: "accounts", clusterSizes: [2]
   ) { trial in
     let clients = AccountClients(trial, isFaultFree: true)
-    clients.mix.accounts = 3
-    clients.fill(events: trial.choices.next(in: 20...80))
+    clients.mix.accounts = Swarm(trial).shape("account-count", 3, in: 1...AccountClients.maxAccounts)
+    clients.fill(events: max(trial.choices.next(in: 20...80), 2 * clients.mix.accounts))
     return clients
   } script: { _, clients in
     try clients.work(milliseconds: 1_000)
   }
-  .composed()
 
   private static let long = Scenario(
     "3E.long", "accounts have long histories, and nodes restart", points: 3,
@@ -62,10 +66,10 @@ extension Stage {
       \(calmBound); after a restart, at most \(AccountBounds.mostReadAgain) events reread per account \
       or from the stream of all events
       """,
-    seeds: 60, program: "accounts", clusterSizes: [2], recovers: false
+    seeds: 48, program: "accounts", clusterSizes: [2], recovers: false
   ) { trial in
     let clients = AccountClients(trial, isFaultFree: true)
-    guard !Swarm(trial).isRare("large-store") else {
+    guard !Swarm(trial).shapeHas("large-store", oneIn: 4) else {
       clients.fillLargeStore()
       return clients
     }
@@ -74,7 +78,7 @@ extension Stage {
     clients.fill(events: 400)
     return clients
   } script: { trial, clients in
-    if Swarm(trial).isRare("large-store") { return try clients.requireCommandWithoutProjection() }
+    if Swarm(trial).shapeHas("large-store", oneIn: 4) { return try clients.requireCommandWithoutProjection() }
     for _ in 0..<3 {
       try clients.work(milliseconds: 500)
       try clients.settle(withinMilliseconds: AccountBounds.answerMilliseconds)
@@ -85,12 +89,11 @@ extension Stage {
     try clients.work(milliseconds: 300)
     try clients.recover()
   }
-  .composed()
 
   private static let rebuild = Scenario(
     "3E.rebuild", "the projection is rebuilt while new events arrive", points: 2,
     bound: "\(calmBound); all events reread within \(AccountBounds.rebuildMilliseconds) ms",
-    seeds: 60, program: "accounts", clusterSizes: [2]
+    seeds: 48, program: "accounts", clusterSizes: [2]
   ) { trial in
     let clients = AccountClients(trial, isFaultFree: true)
     clients.mix = .init(restMilliseconds: 0...20, accounts: 4, withdrawalPercent: 60, queryPercent: 50)
@@ -107,10 +110,9 @@ extension Stage {
     if clients.checker.hasQueryDuringRebuild { trial.reachSituation() }
   }
   .reaching("a node answers a query during a rebuild")
-  .composed()
 
   private static let between = Scenario(
-    "3E.between", "nodes crash between any two effects", points: 2, bound: settleBound,
+    "3E.between", "nodes crash between any two effects", points: 2, bound: settleBound, seeds: 112,
     program: "accounts", clusterSizes: [2]
   ) { trial in
     let clients = AccountClients(trial, isFaultFree: false)
@@ -119,6 +121,10 @@ extension Stage {
     trial.reachSituationAtCrashInHandler()
     return clients
   } script: { trial, clients in
+    let swarm = Swarm(trial)
+    if swarm.shapeHas("long-outage", oneIn: 4) { return try clients.holdLongOutage() }
+    if swarm.shapeHas("old-retries", oneIn: 4) { return try clients.retryOldCommands() }
+    if swarm.shapeHas("lossy-rebuild", oneIn: 4) { return try clients.rebuildDespiteLoss() }
     for _ in 0..<8 {
       let service = trial.choices.next(in: AccountClients.services)
       if trial.choices.chance(partsPerMillion: 300_000) {
@@ -143,14 +149,13 @@ extension Stage {
     for service in AccountClients.services { trial.planCrashAfterFirstWrite(of: service, at: .replied) }
     clients.mix.queryPercent = 0
     try clients.work(milliseconds: 100)
-    try clients.holdOutage(ofOneOf: [AccountClients.store, AccountClients.post])
   }
   .reaching("a node crashes between two effects of a handler")
-  .extended(oneIn: 8)
-  .composed()
 
   private static let chaos = Scenario(
-    "3E.chaos", "all faults combined", points: 2, bound: settleBound, program: "accounts", clusterSizes: [2]
+    "3E.chaos", "all faults combined", points: 2, bound: settleBound, seeds: 96, program: "accounts",
+    clusterSizes: [2],
+    fullSeeds: FullSeeds(lastingFaultsOneIn: 2)
   ) { trial in
     let clients = AccountClients(trial, isFaultFree: false)
     let swarm = Swarm(trial)
@@ -159,7 +164,7 @@ extension Stage {
     clients.mix.withdrawalPercent = swarm.rate("withdrawals", 50, or: 80)
     clients.mix.queryPercent = swarm.rate("queries", 40, or: 85)
     clients.fill(events: trial.choices.next(in: 0...swarm.rate("old-events", 100, or: 300)))
-    clients.abandonsRequests = trial.isExtended && !swarm.enables("no-vanishing-clients")
+    clients.abandonsRequests = swarm.shapeHas("vanishing-clients", oneIn: 4)
     return clients
   } script: { trial, clients in
     try clients.injectFaults(rounds: 12)
@@ -177,6 +182,4 @@ extension Stage {
     try trial.endCrashes()
     try clients.work(milliseconds: 200)
   }
-  .extended(oneIn: 7)
-  .composed(oneIn: 3)
 }

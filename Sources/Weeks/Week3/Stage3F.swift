@@ -16,7 +16,7 @@ extension Stage {
 
   private static let calm = Scenario(
     "3F.calm", "parcels stay in order per customer; some need retries", points: 1,
-    bound: calmBound, program: "dispatch", clusterSizes: [1]
+    bound: calmBound, seeds: 48, program: "dispatch", clusterSizes: [1]
   ) { trial in
     let clients = DispatchClients(trial, isFaultFree: true)
     clients.settleMilliseconds = DispatchBounds.calmMilliseconds
@@ -24,7 +24,6 @@ extension Stage {
   } script: { _, clients in
     try clients.work(milliseconds: 1_500)
   }
-  .composed()
 
   private static let poison = Scenario(
     "3F.poison", "the carrier always rejects some parcels; the rest go out", points: 2,
@@ -32,6 +31,7 @@ extension Stage {
     program: "dispatch", clusterSizes: [1]
   ) { trial in
     let clients = DispatchClients(trial, isFaultFree: true)
+    clients.holdsLong = Swarm(trial).shapeHas("long-hold", oneIn: 8)
     clients.poisonPercent = 8
     clients.rejectedPercent = 4
     trial.reachSituation { event in
@@ -46,7 +46,6 @@ extension Stage {
     try clients.work(milliseconds: 2_000)
   }
   .reaching("a parcel reaches the dead-letter queue")
-  .composed()
 
   private static let redrive = Scenario(
     "3F.redrive", "an operator redrives parcels that the carrier now accepts",
@@ -60,6 +59,7 @@ extension Stage {
     clients.settleMilliseconds = DispatchBounds.calmMilliseconds
     return clients
   } script: { trial, clients in
+    if Swarm(trial).shapeHas("long-queue", oneIn: 4) { return try trial.always(clients.redriveLongQueue) }
     for _ in 0..<4 {
       try clients.work(milliseconds: trial.choices.next(in: 200...1_500))
       clients.inspectBlockedCustomer()
@@ -69,13 +69,18 @@ extension Stage {
     if clients.hasRedriven { trial.reachSituation() }
   }
   .reaching("an operator redrives parcels that are held back")
-  .composed()
 
-  private static func restartsInFlood(_ trial: Trial) -> Int { Swarm(trial).setting("restarts", 0, or: 6) }
+  private static func floodsOneCustomer(_ trial: Trial) -> Bool {
+    Swarm(trial).shapeHas("one-customer", oneIn: 8)
+  }
+
+  private static func restartsInFlood(_ trial: Trial) -> Int {
+    floodsOneCustomer(trial) ? 0 : Swarm(trial).setting("restarts", 0, or: 6)
+  }
 
   private static let flood = Scenario(
     "3F.flood", "parcels arrive faster than the carrier can accept them", points: 2,
-    bound: "at most \(DispatchBounds.mostInHand) parcels in flight", seeds: 70, program: "dispatch",
+    bound: "at most \(DispatchBounds.mostInHand) parcels in flight", program: "dispatch",
     clusterSizes: [1]
   ) { trial in
     let clients = DispatchClients(trial, isFaultFree: restartsInFlood(trial) == 0)
@@ -87,6 +92,8 @@ extension Stage {
     }
     return clients
   } script: { trial, clients in
+    if floodsOneCustomer(trial) { return try trial.always(clients.floodRedrivenCustomer) }
+    if Swarm(trial).shapeHas("many-customers", oneIn: 4) { clients.addCustomers(100) }
     try clients.work(milliseconds: 100)
     // A customer's parcel waits its turn for long, or for very long.
     if trial.choices.chance(partsPerMillion: 700_000) {
@@ -102,7 +109,6 @@ extension Stage {
     try clients.work(milliseconds: 2_000)
   }
   .reaching("the consumer lag exceeds the limit on parcels in flight")
-  .composed()
 
   private static let chaos = Scenario(
     "3F.chaos", "all faults combined", points: 3,
@@ -111,13 +117,13 @@ extension Stage {
       each parcel accepted or dead-lettered within \(DispatchBounds.settleMilliseconds / 1_000) s of \
       the last fault
       """,
-    program: "dispatch", clusterSizes: [1]
+    seeds: 96, program: "dispatch", clusterSizes: [1],
+    fullSeeds: FullSeeds(handsOver: false, lastingFaultsOneIn: 2)
   ) { trial in
     let clients = DispatchClients(trial, isFaultFree: false)
     let swarm = Swarm(trial)
     clients.poisonPercent = swarm.rate("poison", 8, or: 30)
     clients.rejectedPercent = swarm.rate("rejections", 10, or: 30)
-    trial.cancelHandOver()
     return clients
   } script: { trial, clients in
     let swarm = Swarm(trial)
@@ -133,12 +139,10 @@ extension Stage {
       trial.planCrashAfterFirstWrite(of: service, at: .persisted)
       try clients.work(milliseconds: 200, untilCrashOf: [service])
     }
-    if trial.isExtended, !swarm.hasLongOutage {
+    if trial.hasLastingFaults, !swarm.hasLongOutage, swarm.shapeHas("carrier-outage") {
       // The nemesis has had no outage in this seed. It seldom picks the carrier, which never crashes.
       clients.checker.countsReceivedRejections = false
       try clients.holdOutage(ofOneOf: [DispatchClients.carrier, NodeID.log.number])
     }
   }
-  .extended(oneIn: 6)
-  .composed(oneIn: 3)
 }

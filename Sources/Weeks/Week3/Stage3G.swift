@@ -21,7 +21,7 @@ extension Stage {
 
   private static let calm = Scenario(
     "3G.calm", "orders pass between services; refusals trigger compensation", points: 1,
-    bound: decisionBound, seeds: 40, program: "choreography", clusterSizes: [3]
+    bound: decisionBound, seeds: 32, program: "choreography", clusterSizes: [3]
   ) { trial in
     let clients = ChoreographyClients(trial, isFaultFree: true)
     clients.mix = .init(refusedPercent: 40, maxPostponements: 2)
@@ -40,7 +40,7 @@ extension Stage {
       no shipping starts more than \(ChoreographyBounds.cancelMilliseconds) ms after a cancellation; \
       \(decisionBound)
       """,
-    seeds: 40, program: "choreography", clusterSizes: [3]
+    seeds: 32, program: "choreography", clusterSizes: [3]
   ) { trial in
     let clients = ChoreographyClients(trial, isFaultFree: true)
     clients.mix = .init(
@@ -52,11 +52,10 @@ extension Stage {
     try clients.work(milliseconds: 2_000)
   }
   .reaching("a compensation blocks a step that is not done yet")
-  .composed()
 
   private static let between = Scenario(
     "3G.between", "services crash between any two effects while users cancel", points: 1,
-    bound: settleBound, seeds: 80, program: "choreography", clusterSizes: [3]
+    bound: settleBound, program: "choreography", clusterSizes: [3]
   ) { trial in
     let clients = ChoreographyClients(trial, isFaultFree: false)
     clients.mix = .init(
@@ -64,6 +63,11 @@ extension Stage {
     trial.reachSituationAtCrashInHandler()
     return clients
   } script: { trial, clients in
+    let swarm = Swarm(trial)
+    if swarm.shapeHas("lost-cancellations", oneIn: 4) { return try clients.crashAfterCancellations() }
+    if swarm.shapeHas("long-outage", oneIn: 8) {
+      return try clients.holdOutage(ofOneOf: [NodeID.log.number, SagaStep.shipping.participant.number])
+    }
     for _ in 0..<8 {
       clients.planCrashOfService()
       try clients.work(
@@ -73,15 +77,12 @@ extension Stage {
       try clients.work(milliseconds: trial.choices.next(in: 0...400))
       try trial.endCrashes()
     }
-    try clients.holdOutage(ofOneOf: [NodeID.log.number, SagaStep.shipping.participant.number])
   }
   .reaching("a node crashes between two effects of a handler")
-  .extended(oneIn: 20)
-  .composed()
 
   private static let chaos = Scenario(
-    "3G.chaos", "all faults combined", points: 1, bound: settleBound, seeds: 30, program: "choreography",
-    clusterSizes: [3], faultRounds: 12
+    "3G.chaos", "all faults combined", points: 1, bound: settleBound, seeds: 32, program: "choreography",
+    clusterSizes: [3], fullSeeds: FullSeeds(lastingFaultsOneIn: 4), faultRounds: 12
   ) { trial in
     let clients = ChoreographyClients(trial, isFaultFree: false)
     let swarm = Swarm(trial)
@@ -92,6 +93,4 @@ extension Stage {
       repeatsPercent: swarm.rate("redelivery", 10, or: 50))
     return clients
   }
-  .extended(oneIn: 6)
-  .composed(oneIn: 3)
 }

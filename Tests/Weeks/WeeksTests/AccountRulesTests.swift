@@ -99,6 +99,19 @@ struct AccountRulesTests {
     #expect(broken { try rules.noteLetter(account: "ana", version: 3) } == "One letter per withdrawal")
   }
 
+  @Test("only a balance from before its event justifies the refusal of a concurrent attempt")
+  func refusedAfterConcurrentAttempt() throws {
+    var rules = try rules()
+    rules.expect(.init(id: "c4", account: "ana", cents: -38_300))
+    try rules.noteAppended("c4", account: "ana", cents: -38_300, time: 30)
+    #expect(
+      property(rules.checkInsufficient("c4", sinceVersion: 3)) == "A retry of an applied command succeeds")
+    rules.expect(.init(id: "c5", account: "ana", cents: 39_000))
+    try rules.noteAppended("c5", account: "ana", cents: 39_000, time: 40)
+    try rules.noteAppended("c3", account: "ana", cents: -39_000, time: 50)
+    #expect(property(rules.checkInsufficient("c3", sinceVersion: 4)) == nil)
+  }
+
   @Test("a command's own event does not justify its refusal")
   func refusedAlthoughApplied() throws {
     let rules = try rules()

@@ -27,6 +27,8 @@ final class AccountChecker: ReplyChecker, ServiceChecker {
   var rebuilds: RebuildChecker
   /// Whether queries must be fresh, which they need not be during faults.
   var checksFreshness: Bool
+  /// Whether rebuilds must finish, which they need not if their node may crash.
+  var checksRebuilds: Bool
   /// Whether a node has answered a query before its rebuild had read all events.
   private(set) var hasQueryDuringRebuild: Bool = false
   private let prober: Prober
@@ -44,7 +46,11 @@ final class AccountChecker: ReplyChecker, ServiceChecker {
     self.trial = trial
     self.isFaultFree = isFaultFree
     checksFreshness = isFaultFree
-    rebuilds = RebuildChecker(trial)
+    checksRebuilds = isFaultFree
+    rebuilds = RebuildChecker(
+      trial,
+      limitMilliseconds: isFaultFree
+        ? AccountBounds.rebuildMilliseconds : AccountBounds.settleMilliseconds + 1_000)
     prober = Prober(
       trial, client: AccountClients.clientCount + 1, timeoutMilliseconds: AccountBounds.answerMilliseconds)
   }
@@ -116,8 +122,7 @@ final class AccountChecker: ReplyChecker, ServiceChecker {
 
   func record(rebuild request: SentRequest) {
     reads.allowAll(request.node)
-    // With faults, a crash may end it.
-    if isFaultFree { rebuilds.add(request, eventCount: rules.position) }
+    if checksRebuilds { rebuilds.add(request, eventCount: rules.position) }
   }
 
   func check(_ reply: AccountReply, to attempt: Attempt<AccountRequest>) throws {

@@ -169,8 +169,15 @@ public struct AccountRules: Sendable {
             """,
           subjects: [Subject(.request, id), Subject(.account, command.account)]))
     }
-    let least = (version...max(version, events.count)).map { $0 == 0 ? 0 : events[$0 - 1].balance }.min() ?? 0
-    guard least + command.cents >= 0 else { return .holds }
+    func minBalance(upTo last: Int) -> Int {
+      (version...max(version, last)).map { $0 == 0 ? 0 : events[$0 - 1].balance }.min() ?? 0
+    }
+    let least = minBalance(upTo: events.count)
+    guard least + command.cents >= 0 else {
+      // A node that has read the command's own event knows that it is done, so only an earlier balance excuses a refusal.
+      guard let doneAt = done[id], minBalance(upTo: doneAt - 1) + command.cents >= 0 else { return .holds }
+      return checkNotApplied(id)
+    }
     return .violated(
       Violation(
         .coveredWithdrawalIsNotRefused,
@@ -181,7 +188,7 @@ public struct AccountRules: Sendable {
         subjects: [Subject(.request, id), Subject(.account, command.account)]))
   }
 
-  /// Checks the refusal of a command that was sent only once, so that no other attempt can have written its event.
+  /// Checks a refusal that is wrong if the command has an event, such as that of a command that was sent only once.
   package func checkNotApplied(_ id: String) -> Verdict {
     guard let command = commands[id], let version = done[id] else { return .holds }
     return .violated(

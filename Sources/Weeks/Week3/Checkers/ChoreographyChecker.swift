@@ -16,6 +16,8 @@ final class ChoreographyChecker: RunChecker {
     /// How many milliseconds its slow step takes.
     var slow: [SagaStep: Int] = [:]
     var isCancelledByUser: Bool = false
+    /// Whether the shipping service has `recoveryMilliseconds` without a fault between the cancellation and the payment.
+    var isCancelledEarly: Bool = false
     /// What the services have published.
     var outcome: Outcome?
 
@@ -28,6 +30,8 @@ final class ChoreographyChecker: RunChecker {
     }
   }
 
+  /// Long enough for a restarted service to get its partitions back, also under a new member name, and to read them.
+  static let recoveryMilliseconds: Int = 6_000
   private static let steps: [SagaStep] = ChoreographyClients.steps
 
   let trial: Trial
@@ -35,6 +39,8 @@ final class ChoreographyChecker: RunChecker {
   var orders: [Order] = []
   /// The events that were appended to the log.
   private(set) var published: [StepEvent] = []
+  /// By order, the other topic that its last event went to.
+  private var wrongTopics: [String: (event: StepEvent, topic: String)] = [:]
   private let feed: LogFeed
   private var rules: SagaRules
 
@@ -59,10 +65,10 @@ final class ChoreographyChecker: RunChecker {
     case .output(let body):
       if let effect = try? SagaEffect(wireBytes: body) {
         try blaming(nodes(of: effect.action.step)) { try check(effect, at: event.milliseconds) }
-      } else if case .appended(let record, _)? = try? LogNews(wireBytes: body),
+      } else if case .appended(let record, let topic)? = try? LogNews(wireBytes: body),
         let appended = StepEvent(record)
       {
-        try blaming(nodes(of: appended.step)) { try check(published: appended) }
+        try blaming(nodes(of: appended.step)) { try check(published: appended, in: topic) }
       }
     default: break
     }
@@ -73,7 +79,8 @@ final class ChoreographyChecker: RunChecker {
     try rules.note(
       SagaRules.Effect(effect.kind), step: Self.steps.firstIndex(of: action.step) ?? 0, saga: action.saga,
       order: action.order)
-    guard isFaultFree, action.step == .shipping, effect.kind == .begun,
+    guard action.step == .shipping, effect.kind == .begun,
+      isFaultFree || orders.contains(where: { $0.id == action.order && $0.isCancelledEarly }),
       let cancelledAt = feed.appendedAtMilliseconds[StepEvent.cancelled(.order, order: action.order).value]
     else { return }
     let elapsed = milliseconds - cancelledAt
@@ -84,7 +91,7 @@ final class ChoreographyChecker: RunChecker {
   }
 
   /// An order ends when its last step is done, or its first one is cancelled.
-  private func check(published event: StepEvent) throws {
+  private func check(published event: StepEvent, in topic: String) throws {
     published.append(event)
     let outcome: Outcome
     switch event {
@@ -95,6 +102,10 @@ final class ChoreographyChecker: RunChecker {
     try rules.checkTold(completed: outcome == .completed, order: event.order).citing(
       .publishedOutcomesMatchTheSteps
     ).get()
+    guard topic == event.step.topic else {
+      wrongTopics[event.order] = (event, topic)
+      return
+    }
     for index in orders.indices where orders[index].id == event.order { orders[index].outcome = outcome }
   }
 
@@ -123,6 +134,13 @@ final class ChoreographyChecker: RunChecker {
        The log must show that its shipping is done or that its payment is cancelled. State of its \
       steps: \(rules.words(of: order.id)).
       """
+    if let (event, topic) = wrongTopics[order.id] {
+      return violation(
+        .everySagaEnds,
+        missed
+          + " The event \"\(event.value)\" must be in the topic \(event.step.topic), but it is only in \(topic).",
+        about: [Subject(.order, order.id)], at: nodes(of: event.step))
+    }
     return violation(
       .everySagaEnds, missed + state + ServiceWords.durations(order.slow), expected: stuck.expected,
       about: [Subject(.order, order.id)], at: nodes(of: stuck.step))

@@ -20,10 +20,12 @@ final class ConsumerChecker: ServiceChecker {
   var orders: [PlacedOrder] = []
   /// Those that are, or will be, cancelled or returned.
   var endedOrders: Set<String> = []
-  var totalsRequests = OperatorRequests()
   /// What the provider has executed.
   private(set) var transfers: [Transfer] = []
   private let service: ConsumerClients.Service
+  private var totalsRequests = OperatorRequests()
+  /// The requests for totals whose replies are still to be checked.
+  private var uncheckedTotals: [SentRequest] = []
   /// The orders that `readLog` has ever found, also if their records are deleted by now.
   private var loggedOrders: [String: PlacedOrder] = [:]
   private var loggedEnds: Set<String> = []
@@ -46,6 +48,35 @@ final class ConsumerChecker: ServiceChecker {
     guard event.node == ConsumerClients.provider, case .output(let body) = event.kind else { return }
     transfers.append(try Transfer(wireBytes: body))
     try require(payments(orders, ended: endedOrders, transfers, isComplete: false), at: payingNodes)
+  }
+
+  func record(totals request: SentRequest) {
+    totalsRequests.add(request, "get the totals")
+    uncheckedTotals.append(request)
+  }
+
+  /// Requires totals to come in time. While events arrive, a total may include any of the orders, but each only once.
+  func checkTotalsRequests() throws {
+    try totalsRequests.requireAnswers(withinMilliseconds: ConsumerBounds.answerMilliseconds, in: trial)
+    for request in uncheckedTotals {
+      guard let reply: TotalsReply = try request.reply() else { continue }
+      for (name, total) in reply.totals.sorted(by: <) {
+        let limit = orders.map(counted).filter { $0.name == name }.reduce(0) { $0 + $1.amount }
+        try require(
+          (0...limit).contains(total), .everyEventIsCountedExactlyOnce,
+          "n\(service.node) reported a total of \(total) for \(name), but all orders so far, open or closed, add up to \(limit).",
+          about: [Subject(.key, name)], in: request)
+      }
+    }
+    uncheckedTotals.removeAll { $0.isAnswered || $0.isInterrupted }
+  }
+
+  func committedOffsets(of group: ConsumerGroup) throws -> [Int: Int] {
+    let reply: LogReply = try prober.ask(LogRequest.committed(group), at: NodeID.log.number)
+    guard case .offsets(let offsets) = reply else {
+      throw LabError("the log sent an unexpected reply: \(reply)")
+    }
+    return offsets
   }
 
   func readLog() throws {
@@ -92,10 +123,7 @@ final class ConsumerChecker: ServiceChecker {
       state.transfers = reply.transfers
     }
     for group in service.groups {
-      let reply: LogReply = try prober.ask(LogRequest.committed(group), at: NodeID.log.number)
-      guard case .offsets(let offsets) = reply else {
-        throw LabError("the log sent an unexpected reply: \(reply)")
-      }
+      let offsets = try committedOffsets(of: group)
       for (number, records) in records[group.topic, default: []].enumerated() {
         if let last = records.last, let committed = offsets[number] {
           try requireCommit(committed, of: group, inPartition: number, endingAt: last.offset)
@@ -151,13 +179,14 @@ final class ConsumerChecker: ServiceChecker {
       guard case .holds = payments else { return payments }
     }
     guard isComplete else { return .holds }
-    let isStock = service == .inventory
-    return CountedEvents().check(
-      sortedOrders.map {
-        .init(
-          id: $0.id, name: isStock ? $0.order.item : $0.user, amount: isStock ? $0.order.quantity : $0.cents,
-          isOver: loggedEnds.contains($0.id))
-      }, totals: state.totals)
+    return CountedEvents().check(sortedOrders.map(counted), totals: state.totals)
+  }
+
+  private func counted(_ order: PlacedOrder) -> CountedEvents.Order {
+    let (name, amount) =
+      service == .inventory ? (order.order.item, order.order.quantity) : (order.user, order.cents)
+    return CountedEvents.Order(
+      id: order.id, name: name, amount: amount, isOver: loggedEnds.contains(order.id))
   }
 
   private func payments(

@@ -22,6 +22,7 @@ final class DispatchChecker: ServiceChecker {
   private let prober: Prober
   private var rules: ParcelRules
   private var receivedRejections = ReceivedRejections()
+  private var consecutiveRejections = ConsecutiveRejections()
   private var operatorRequests = OperatorRequests()
   /// The queries for held-back counts whose replies are still to be checked.
   private var queries: [(customer: String, request: SentRequest)] = []
@@ -42,7 +43,6 @@ final class DispatchChecker: ServiceChecker {
     self.feed = feed
     self.isFaultFree = isFaultFree
     prober = Prober(trial, client: 3, timeoutMilliseconds: DispatchBounds.answerMilliseconds)
-    receivedRejections.mergesOverlappingAttempts = trial.isComposed
     // By the time that the last rejection arrives, the service may have made two more attempts.
     rules = ParcelRules(
       leastAttempts: DispatchBounds.leastAttempts,
@@ -74,7 +74,14 @@ final class DispatchChecker: ServiceChecker {
   func recordRedrive(of customer: String) {
     rules.redrive(customer)
     receivedRejections.reset(customer)
+    consecutiveRejections.reset(customer)
     heldBackSince[customer] = nil
+  }
+
+  /// Notes that the carrier has accepted all of a redriven customer's parcels, so that later ones count as in flight.
+  func recordRecovery(of customer: String) {
+    precondition(rules.waiting(of: customer) == 0)
+    poisonedCustomers.remove(customer)
   }
 
   func record(redrive request: SentRequest, about customer: String) {
@@ -123,6 +130,7 @@ final class DispatchChecker: ServiceChecker {
     }
     if effect.isTaken { return try rules.noteTaken(parcel.id, of: parcel.customer) }
     try rules.noteRejected(parcel.id, atMicroseconds: time)
+    if isFaultFree { try consecutiveRejections.add(parcel, at: time) }
     if countsReceivedRejections, trial.isUp[Self.service] { receivedRejections.add(parcel, at: time) }
   }
 
@@ -185,6 +193,15 @@ final class DispatchChecker: ServiceChecker {
         contentsOf: [Subject(.partition, partition), Subject(.group, ConsumerGroup.dispatch)], at: 0)
     }
     try require(.violated(violation), at: [Self.service, DispatchClients.carrier])
+  }
+
+  /// Requires a parcel that was never held back to be missing from the dead-letter queue.
+  func requireNoDeadLetter(for parcel: Parcel) throws {
+    let letters = try prober.records(of: Parcel.deadLetters).joined().map { Parcel($0) }
+    try require(
+      !letters.contains(parcel), .onlyHeldBackParcelsAreDeadLettered,
+      "Parcel \(parcel.id) of \(parcel.customer) is in the dead-letter queue, but the carrier accepted it.",
+      about: [Subject(.value, parcel.id), Subject(.key, parcel.customer)])
   }
 
   // MARK: Held-back counts

@@ -51,6 +51,31 @@ extension LogChecker {
       about: [Subject(.value, value), Subject(.partition, partition)])
   }
 
+  /// Requires the appends of many different keys to have used every partition.
+  func requireAllPartitions(of topic: String, among used: [Partition]) throws {
+    let partitions = (0..<LogBounds.partitions).map { Partition(topic, $0) }
+    guard let unused = partitions.first(where: { !used.contains($0) }) else { return }
+    throw violation(
+      .keysAreSpreadAcrossPartitions,
+      "Clients appended records with \(used.count) different keys to \(topic), but none of them went to \(unused).",
+      about: [Subject(.partition, unused)])
+  }
+
+  /// Requires a poll at a record's offset to have returned it as it was appended.
+  func requireUnchanged(_ record: LogRecord, of partition: Partition, in found: [LogRecord]) throws {
+    let subjects = [Subject(.partition, partition)]
+    guard let first = found.first, first.offset == record.offset else {
+      throw violation(
+        .acknowledgedRecordsAreDurable,
+        "The log acknowledged \(record.text) at offset \(record.offset) of \(partition). After a restart, a poll did not return it.",
+        about: subjects)
+    }
+    try require(
+      first == record, .noRecordIsInvented,
+      "The log acknowledged \(record.text) at offset \(record.offset) of \(partition). After a restart, a poll returned \(first.text).",
+      about: subjects)
+  }
+
   /// Requires that a node has served one of some polls while another node was down. `nodes` begins with the former.
   func requireAvailablePartition(_ isServed: Bool, amongPolls count: Int, nodes: [Int]) throws {
     try require(
@@ -97,5 +122,14 @@ extension LogChecker {
       committed nothing, but the record is gone. A delayed retention request from before the join \
       deleted it.
       """, about: [Subject(.partition, partition), Subject(.group, group)])
+  }
+}
+
+extension LogRecord {
+  fileprivate var text: Text { "the key \(Self.quoted(key)) with the value \(Self.quoted(value))" }
+
+  private static func quoted(_ text: String) -> Text {
+    let start = String(text.prefix(24)).debugDescription
+    return text.count > 24 ? "\(start)… (\(text.count) characters)" : Text(verbatim: start)
   }
 }

@@ -18,12 +18,16 @@ struct RebuildChecker: RunChecker {
   private static let deliveryMilliseconds: Int = 11
 
   let trial: Trial
+  private let limitMilliseconds: Int
   private var rebuilds: [Rebuild] = []
   private var requests = OperatorRequests()
   /// By node, the pages of all events that the store has just served.
   private var recentPages: [Int: [(page: Range<Int>, milliseconds: Int)]] = [:]
 
-  init(_ trial: Trial) { self.trial = trial }
+  init(_ trial: Trial, limitMilliseconds: Int) {
+    self.trial = trial
+    self.limitMilliseconds = limitMilliseconds
+  }
 
   var isAnyUnfinished: Bool { rebuilds.contains { !$0.isFinished } }
 
@@ -54,10 +58,10 @@ struct RebuildChecker: RunChecker {
     rebuilds.removeAll { $0.request.isInterrupted }
     guard let oldest = rebuilds.first(where: { !$0.isFinished }) else { return }
     try require(
-      trial.nowMilliseconds - oldest.request.sentMilliseconds <= AccountBounds.rebuildMilliseconds,
+      trial.nowMilliseconds - oldest.request.sentMilliseconds <= limitMilliseconds,
       .rebuildRereadsAllEvents,
       """
-      n\(oldest.request.node) was asked to rebuild \(AccountBounds.rebuildMilliseconds) ms ago, when the store \
+      n\(oldest.request.node) was asked to rebuild \(limitMilliseconds) ms ago, when the store \
       held \(oldest.eventCount) events. Since then it has read only the first \(oldest.progress.position) of them.
       """, at: [oldest.request.node])
   }

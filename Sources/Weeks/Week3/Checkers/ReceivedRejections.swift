@@ -13,9 +13,6 @@ struct ReceivedRejections {
   /// Within this time after a restart, the carrier may answer attempts from both before and after it.
   private static let overlapMicroseconds: Int = 25_000
 
-  /// Whether a parcel's rejections right after a restart count as one. A service that counts one rejection per attempt takes
-  /// the second for a duplicate, which adds up only in a crash loop.
-  var mergesOverlappingAttempts: Bool = false
   private var restartMicroseconds: Int = 0
   private var rejectedSinceRestart: Set<Parcel> = []
   private var pending: [(parcel: Parcel, time: Int)] = []
@@ -23,8 +20,11 @@ struct ReceivedRejections {
   private var counted: [Parcel: [Int]] = [:]
 
   /// The carrier has rejected a parcel while the service was up.
+  ///
+  /// Its rejections right after a restart count as one. A service that counts one rejection per attempt takes the second for
+  /// a duplicate, which adds up only in a crash loop.
   mutating func add(_ parcel: Parcel, at time: Int) {
-    let isOverlapping = mergesOverlappingAttempts && time - restartMicroseconds <= Self.overlapMicroseconds
+    let isOverlapping = time - restartMicroseconds <= Self.overlapMicroseconds
     if !isOverlapping || rejectedSinceRestart.insert(parcel).inserted { pending.append((parcel, time)) }
   }
 

@@ -91,12 +91,11 @@ final class SagaChecker: ReplyChecker, ServiceChecker {
     }
   }
 
-  /// Lets time pass until the participants have finished with the latest order.
-  func requireLatestOrderToSettle() throws {
-    guard let order = orders.last else { return }
+  /// Lets time pass until the participants have finished with the latest orders.
+  func requireLatestOrdersToSettle(_ count: Int) throws {
     let limit = SagaBounds.settleMilliseconds
     let end = trial.nowMilliseconds + trial.timeLimit(limit)
-    while !rules.isSettled(order.id) {
+    while let order = orders.suffix(count).first(where: { !rules.isSettled($0.id) }) {
       guard trial.nowMilliseconds < end else { throw unfinished(order, withinMilliseconds: limit) }
       try trial.pass(milliseconds: 100)
     }

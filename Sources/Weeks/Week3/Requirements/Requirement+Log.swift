@@ -4,7 +4,8 @@ extension Requirement {
   /// The requirements that stage 3A is the first to check.
   static let logStage: [Requirement] = [
     .oneRecordPerOffset, .offsetsIncrease, .keyStaysInItsPartition, .allNodesAgreeOnThePartitionOwner,
-    .partitionsAreSpreadAcrossNodes, .fewDuplicateRecordsWithoutFaults, .noRecordIsInvented,
+    .keysAreSpreadAcrossPartitions, .partitionsAreSpreadAcrossNodes, .fewDuplicateRecordsWithoutFaults,
+    .noRecordIsInvented,
     .pollReturnsRecordsInOffsetOrder, .noRecordIsSkipped, .acknowledgedRecordsAreDurable,
     .oneAssignmentPerGeneration, .eachPartitionIsAssignedToOneMember, .departedMembersAreRemoved,
     .assignedPartitionsExist, .partitionsAreAssignedEvenly, .noUnnecessaryRebalance,
@@ -45,6 +46,13 @@ extension Requirement {
       Every process must compute the same owner, so do not use `hashValue`, which differs between \
       processes.
       """)
+
+  static let keysAreSpreadAcrossPartitions: Requirement = Requirement(
+    "keys-are-spread-across-partitions", stage: "3A", title: "Keys are spread across partitions",
+    source: "Kafka, 3.2",
+    sentence:
+      "Different keys must use all partitions of a topic, so that brokers and consumers share the load.",
+    advice: "Compute the partition from a hash of the key.")
 
   static let partitionsAreSpreadAcrossNodes: Requirement = Requirement(
     "partitions-are-spread-across-nodes", stage: "3A", kind: .progress,

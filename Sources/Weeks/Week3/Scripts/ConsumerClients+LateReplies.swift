@@ -7,6 +7,8 @@ extension ConsumerClients {
   /// Rebalances while a commit is in flight, and delays its refusal until after the next assignment. Some other replies
   /// from the old generation arrive just as late. No further rebalance follows, because it would wake a stuck consumer.
   func rebalanceWithLateReplies() throws {
+    trial.cancelHandOver()
+    mix.restMilliseconds = 0...50
     let delay = trial.choices.element(of: [150, 400, 900, 2_000])
     let othersPartsPerMillion = trial.choices.element(of: [0, 150_000, 400_000])
     let commit = ServiceMessage.ask(.commit(.dispatch, member: "", generation: 0, offsets: [:]), call: 0).kind

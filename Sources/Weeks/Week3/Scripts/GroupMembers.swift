@@ -6,13 +6,10 @@ import Workloads
 struct GroupMembers {
   private let clients: LogClients
   private(set) var view: GroupView
-  /// Whether members go to the limits of the session timeout, and send every kind of invalid commit.
-  private let testsLimits: Bool
   /// Whether the partitions of a member that timed out went to the others.
   private(set) var hasReassignedAfterTimeout: Bool = false
 
-  init(_ clients: LogClients, _ group: ConsumerGroup, testsLimits: Bool) {
-    self.testsLimits = testsLimits
+  init(_ clients: LogClients, _ group: ConsumerGroup) {
     self.clients = clients
     view = GroupView(group: group)
   }
@@ -32,8 +29,8 @@ struct GroupMembers {
   /// Lets one member stop its heartbeats, while the others continue theirs until it has expired.
   mutating func timeOut(_ member: String? = nil, meanwhile: () throws -> Void = {}) throws {
     remove(member, hasTimedOut: true)
-    for _ in 0..<(testsLimits ? 5 : 6) {
-      try trial.advance(milliseconds: testsLimits ? LogBounds.expiryMilliseconds / 5 + 10 : 400)
+    for _ in 0..<5 {
+      try trial.advance(milliseconds: LogBounds.expiryMilliseconds / 5 + 10)
       try meanwhile()
       try sendHeartbeats()
     }
@@ -46,7 +43,7 @@ struct GroupMembers {
     let start = trial.nowMilliseconds
     try sendHeartbeats()
     let before = view.assignments
-    try trial.pass(milliseconds: LogBounds.sessionMilliseconds - (testsLimits ? 70 : 150))
+    try trial.pass(milliseconds: LogBounds.sessionMilliseconds - 70)
     try sendHeartbeats()
     // Slow replies may have stretched a gap beyond the limit.
     guard trial.nowMilliseconds - start <= LogBounds.sessionMilliseconds else { return try sendHeartbeats() }
@@ -122,7 +119,7 @@ struct GroupMembers {
         try commitInvalid(partitions, by: member, in: oldGeneration, through: 1)
       }
     }
-    if testsLimits, !partitions.isEmpty {
+    if !partitions.isEmpty {
       switch trial.choices.next(in: 0...2) {
       case 0: try commitInvalid(partitions, by: member, in: generation + 1_000, through: clients.anyBroker)
       case 1 where partitions.count < LogBounds.partitions:
@@ -140,7 +137,7 @@ struct GroupMembers {
   private func commitInvalid(_ partitions: [Int], by member: String, in generation: Int, through node: Int)
     throws
   {
-    _ = try commit(testsLimits ? 5_000 : 1, for: partitions, by: member, in: generation, through: node)
+    _ = try commit(5_000, for: partitions, by: member, in: generation, through: node)
   }
 
   private func commit(

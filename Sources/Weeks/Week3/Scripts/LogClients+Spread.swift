@@ -6,6 +6,16 @@ extension LogClients {
   /// The topics whose partitions show how they are spread. A hash may put one topic on a single broker, but hardly three.
   static let spreadTopics: [String] = ["orders", "payments", "stock"]
 
+  /// Requires many keys to use all partitions. They differ in length and in every letter, so that any way to divide keys does.
+  func requireKeysInAllPartitions() throws {
+    let letters = Array("abcdefghijklmnopqrstuvwxyz")
+    let keys = (1...80).map { number in
+      let word = (0..<trial.choices.next(in: 3...10)).map { _ in trial.choices.element(of: letters) }
+      return String(word) + "\(number)"
+    }
+    try checker.requireAllPartitions(of: "visits", among: append("visits", keys: keys))
+  }
+
   /// Requires some partition to stay available, whichever broker is down. The other polls need no reply.
   func requireSeveralOwners() throws {
     let polls = Self.spreadTopics.flatMap { topic in
@@ -34,8 +44,10 @@ extension LogClients {
     try checker.requireAvailablePartition(!available.isEmpty, amongPolls: polls.count, nodes: [node])
     guard let partition = unavailable.first else { return [] }
     trial.reachSituation()
-    // This poll needs its reply, however many others succeed meanwhile.
-    send(.poll(partition, from: 0, limit: 1), to: node)
+    // These polls need their replies, however many others succeed meanwhile.
+    for _ in 0..<Swarm(trial).shape("waiting-polls", 1, in: 1...300) {
+      send(.poll(partition, from: 0, limit: 1), to: node)
+    }
     for _ in 0..<(LogBounds.answerMilliseconds / 50 + 2) {
       for partition in available { send(.poll(partition, from: 0, limit: 1), to: node) }
       try advance(milliseconds: 50)

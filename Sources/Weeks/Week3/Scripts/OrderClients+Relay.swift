@@ -12,22 +12,11 @@ extension OrderClients {
     try trial.advance(milliseconds: 3_000)
     let events = try checker.publishedEvents()
     try checker.requireIdleRelay(before: before, after: events)
-    try restartRelay(after: events, forMilliseconds: 3_000)
-  }
-
-  /// Requires the relay's progress to survive a restart for as long as it may take to publish an event.
-  func requireDurableProgress() throws {
-    try trial.pass(milliseconds: 1_000)
-    let events = try checker.publishedEvents()
-    // A relay may persist its progress in batches, and a few events may be only one.
-    guard Set(events).count >= 20 else { return }
-    try restartRelay(after: events, forMilliseconds: OrderBounds.publishMilliseconds)
-  }
-
-  private func restartRelay(after events: [String], forMilliseconds wait: Int) throws {
     trial.crash(Self.service)
     try trial.endCrashes()
-    try trial.advance(milliseconds: wait)
+    // A relay may take as long to start over as to publish an event after a fault.
+    let waitsLong = Swarm(trial).samples("late-restart-of-relay", oneIn: 4)
+    try trial.advance(milliseconds: waitsLong ? OrderBounds.publishMilliseconds : 3_000)
     try checker.requireFewRepublished(of: events)
   }
 }

@@ -64,11 +64,9 @@ extension AccountClients {
     let end = trial.nowMilliseconds + trial.timeLimit(letterLimit)
     try settle(withinMilliseconds: replyLimit)
     try checker.requireLetters(before: end)
-    // After a long outage, a node may still be backing off from the store.
-    if trial.isExtended { try trial.pass(milliseconds: max(0, end - trial.nowMilliseconds)) }
+    if hasLongOutage { try trial.pass(milliseconds: max(0, end - trial.nowMilliseconds)) }
     // The restart would excuse an unfinished rebuild.
     while checker.rebuilds.isAnyUnfinished { try pass(milliseconds: 100) }
-    if isFaultFree, trial.isComposed { try queryTotalsAfterPause() }
     try checker.requireCorrectProjections(of: accounts, untilMilliseconds: isFaultFree ? 0 : end)
     for node in Self.services { trial.crash(node) }
     try trial.endCrashes()
@@ -93,7 +91,7 @@ extension AccountClients {
     try checker.requireLetters(before: trial.nowMilliseconds + AccountBounds.settleMilliseconds)
   }
 
-  private var replyLimit: Int {
+  var replyLimit: Int {
     checker.isFaultFree ? AccountBounds.answerMilliseconds : AccountBounds.settleMilliseconds
   }
 
@@ -110,14 +108,14 @@ extension AccountClients {
   }
 
   /// Writes an event, and asks for the totals after a pause. Only a projection that advances by itself has the event then.
-  private func queryTotalsAfterPause() throws {
+  func queryTotalsAfterPause() throws {
     try perform([newCommand(changing: anyAccount, by: 1)], at: trial.choices.next(in: Self.services))
     try pass(milliseconds: AccountBounds.freshMilliseconds + 10)
     for node in Self.services { try perform([.total], at: node) }
   }
 
   /// Sends requests to a node, as many at a time as there are clients, and waits for the replies.
-  private func perform(_ requests: [AccountRequest], at node: Int) throws {
+  func perform(_ requests: [AccountRequest], at node: Int) throws {
     for (index, request) in requests.enumerated() {
       let client = index % Self.clientCount
       attempt(pool.open(request, by: client), at: node)

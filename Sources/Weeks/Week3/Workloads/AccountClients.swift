@@ -25,6 +25,7 @@ final class AccountClients: ClientWorkload {
   static let post: Int = NodeID.postOffice.number
   static let services: ClosedRange<Int> = 3...4
   static let clientCount: Int = 6
+  static let maxAccounts: Int = 200
 
   let pool: ClientPool<AccountRequest>
   let checker: AccountChecker
@@ -33,6 +34,8 @@ final class AccountClients: ClientWorkload {
   var abandonsRequests: Bool = false
   /// Whether the run ends with an audit. The first scenarios have none, because they come before snapshots.
   var isAudited: Bool
+  /// Whether the run has a long outage, after which a node may still be backing off from the store.
+  var hasLongOutage: Bool
   /// The commands that were acknowledged as done, oldest first.
   private(set) var doneCommands: [AccountRequest] = []
   /// By client and account, the latest version that it has seen.
@@ -44,7 +47,10 @@ final class AccountClients: ClientWorkload {
     pool = ClientPool(trial, clients: Self.clientCount, timeoutMilliseconds: AccountBounds.answerMilliseconds)
     checker = AccountChecker(trial, isFaultFree: isFaultFree)
     isAudited = !isFaultFree
-    accountNames = Swarm(trial).similarNames("accounts", (1...6).map { "a\($0)" })
+    hasLongOutage = trial.hasLastingFaults
+    accountNames =
+      Swarm(trial).similarNames("accounts", (1...6).map { "a\($0)" })
+      + (7...Self.maxAccounts).map { "d\($0)" }
     if isFaultFree { trial.cancelHandOver() }
   }
 

@@ -74,7 +74,9 @@ final class ChoreographyClients: Workload {
     if choice < mix.repeatsPercent, !feed.appended.isEmpty {
       feed.add(feed.appended[index % feed.appended.count])
     }
-    if trial.isComposed, choice < 2 * mix.repeatsPercent, !checker.published.isEmpty {
+    if Swarm(trial).shapeHas("repeated-step-events"), choice < 2 * mix.repeatsPercent,
+      !checker.published.isEmpty
+    {
       add(checker.published[index % checker.published.count])
     }
     if isCancelled { cancellations[checker.orders.count] = trial.nowMilliseconds + delay }
@@ -125,6 +127,34 @@ final class ChoreographyClients: Workload {
       if trial.choices.chance(partsPerMillion: 500_000), trial.takes(.request) {
         cancellations[index] = trial.nowMilliseconds
       }
+    }
+  }
+
+  /// A script that crashes the shipping service while and after it reads cancellations. The payment service is down until
+  /// long afterwards, so none of the orders can be ready for shipping before that.
+  func crashAfterCancellations() throws {
+    trial.cancelHandOver()
+    let (payment, shipping) = (Self.services.lowerBound, Self.services.upperBound)
+    try trial.always {
+      try feed.step(milliseconds: 500)
+      trial.crash(payment)
+      for round in 0..<4 {
+        var order = newOrder()
+        (order.isCancelledByUser, order.isCancelledEarly) = (true, true)
+        place(order)
+        try feed.step(milliseconds: 300)
+        if round.isMultiple(of: 2) {
+          trial.planCrashBeforeLastWrite(of: shipping)
+        } else {
+          trial.planCrash(of: shipping)
+        }
+        add(.cancelled(.order, order: order.id))
+        try feed.step(milliseconds: 400)
+        trial.cancelPlannedCrashes()
+        trial.crash(shipping)
+        trial.boot(shipping)
+      }
+      try feed.step(milliseconds: ChoreographyChecker.recoveryMilliseconds)
     }
   }
 

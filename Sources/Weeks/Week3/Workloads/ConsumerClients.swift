@@ -64,8 +64,7 @@ final class ConsumerClients: Workload {
     // Short steps let a script see a planned crash soon.
     let wake = trial.plannedCrashes.isEmpty ? nextEventMilliseconds : 0
     try feed.step(milliseconds: trial.moment(before: end, wake: wake), also: sendHeartbeat)
-    try checker.totalsRequests.requireAnswers(
-      withinMilliseconds: ConsumerBounds.answerMilliseconds, in: trial)
+    try checker.checkTotalsRequests()
   }
 
   private func addRandomEvent() {
@@ -81,9 +80,8 @@ final class ConsumerClients: Workload {
         ? trial.choices.next(in: 1...99_999) : 100 * trial.choices.next(in: 1...3))
     let isOvertaken = trial.choices.next(in: 0...99) < mix.overtakenPercent
     guard trial.takesRequest(about: [order.user, order.order.item]) else { return }
-    if trial.isComposed, index % 10 == 0, trial.isUp[service.node] {
-      checker.totalsRequests.add(
-        trial.send(TotalsRequest(), to: service.node, client: 3, afterMicroseconds: 1), "get the totals")
+    if swarm.shapeHas("totals-requests"), index % 10 == 0, trial.isUp[service.node] {
+      checker.record(totals: trial.send(TotalsRequest(), to: service.node, client: 3, afterMicroseconds: 1))
     }
     switch choice {
     case 0..<mix.repeatsPercent where !feed.appended.isEmpty:
@@ -97,7 +95,7 @@ final class ConsumerClients: Workload {
       checker.orders.append(order)
       if isOvertaken {
         add(.returned(id: order.id))
-        if trial.isComposed, index % 2 == 0 { return withheld.append(order) }
+        if swarm.shapeHas("withheld-orders"), index % 2 == 0 { return withheld.append(order) }
       } else {
         activeOrders.append(order)
       }
@@ -134,6 +132,44 @@ final class ConsumerClients: Workload {
     for _ in 0..<count where !feed.appended.isEmpty {
       let entry = trial.choices.element(of: feed.appended)
       if trial.takes(.request) { feed.add(entry) }
+    }
+  }
+
+  /// Makes the orders so far old ones, by a long time and by many newer orders. A service that forgets orders then mishandles
+  /// the duplicates of their events.
+  func ageOrders() throws {
+    if swarm.shapeHas("long-pause", oneIn: 4) {
+      try trial.waitLong { try work(milliseconds: $0) }
+      trial.skipYear(at: [service.node])
+      try work(milliseconds: 300)
+    }
+    let count = swarm.shape("newer-orders", 0, in: 0...Swarm.maxNewerRequests)
+    guard count > 0 else { return }
+    let old = feed.appended.prefix(20)
+    // The pace lets a service with one transfer in flight follow.
+    for number in 0..<count where trial.takesRequest(about: ["newer orders"]) {
+      let order = PlacedOrder(
+        id: "o\(checker.orders.count + 1)", user: users[0], key: "",
+        order: Order(item: items[0], quantity: 1),
+        cents: 100)
+      checker.orders.append(order)
+      if !number.isMultiple(of: 4) { add(.returned(id: order.id)) }
+      add(.placed(order))
+      if number % 10 == 9 { try feed.step(milliseconds: 250) }
+    }
+    try trial.always { try finishEvents(withinMilliseconds: ConsumerBounds.settleMilliseconds) }
+    for entry in old where trial.takes(.request) { feed.add(entry) }
+  }
+
+  /// Applies retention, as an operator may at any time. A service that has committed a record cannot count on rereading it.
+  func deleteCommittedRecords() throws {
+    guard trial.isUp[Self.log], trial.takes(.request) else { return }
+    // The last commit before a crash is still in flight.
+    try feed.step(milliseconds: 15)
+    try checker.readLog()
+    // Retention respects a group only once it has joined.
+    for group in service.groups where try !checker.committedOffsets(of: group).isEmpty {
+      try deleteRecords(of: group.topic)
     }
   }
 
@@ -182,7 +218,7 @@ final class ConsumerClients: Workload {
   func requireGoals() throws {
     removeIdleMember(leaving: false)
     try finishEvents(withinMilliseconds: settleMilliseconds)
-    try deleteRecords()
+    for group in service.groups { try deleteRecords(of: group.topic) }
     trial.crash(service.node)
     try trial.endCrashes()
     try trial.advance(milliseconds: 1_000)
@@ -213,13 +249,11 @@ final class ConsumerClients: Workload {
     }
   }
 
-  private func deleteRecords() throws {
-    for topic in [OrderEvent.topic, OrderEvent.returnsTopic] {
-      for number in 0..<LogBounds.partitions {
-        let reply: LogReply = try checker.prober.ask(
-          LogRequest.retain(Partition(topic, number), last: 0), at: Self.log)
-        guard case .retained = reply else { throw LabError("the log sent an unexpected reply: \(reply)") }
-      }
+  private func deleteRecords(of topic: String) throws {
+    for number in 0..<LogBounds.partitions {
+      let reply: LogReply = try checker.prober.ask(
+        LogRequest.retain(Partition(topic, number), last: 0), at: Self.log)
+      guard case .retained = reply else { throw LabError("the log sent an unexpected reply: \(reply)") }
     }
   }
 }

@@ -20,10 +20,12 @@ final class DispatchClients: Workload {
   var poisonPercent: Int = 0
   /// Whether the audit redrives customers. The first scenarios come before the service can do that.
   var auditsRedrives: Bool = false
+  /// Whether the audit waits a long time, after which held-back parcels must still be held back.
+  var holdsLong: Bool = false
   /// How soon after the faults every parcel must be accepted or dead-lettered.
   var settleMilliseconds: Int = DispatchBounds.settleMilliseconds
   private let feed: LogFeed
-  private let customers: [String]
+  private(set) var customers: [String]
   /// How often the carrier may reject a parcel that it takes in the end. With faults, each rejection may arrive twice.
   private let maxTransientRejections: Int
   /// Whether the service may crash while it answers a redrive.
@@ -58,7 +60,7 @@ final class DispatchClients: Workload {
     try pass(milliseconds: trial.moment(before: end))
   }
 
-  private func pass(milliseconds: Int) throws { try feed.step(milliseconds: milliseconds, also: runOperator) }
+  func pass(milliseconds: Int) throws { try feed.step(milliseconds: milliseconds, also: runOperator) }
 
   private func addRandomParcel() {
     nextParcelMilliseconds = trial.nowMilliseconds + trial.choices.next(in: restMilliseconds)
@@ -66,23 +68,30 @@ final class DispatchClients: Workload {
     let choice = trial.choices.next(in: 0...99)
     let rejections = trial.choices.next(in: 1...maxTransientRejections)
     guard trial.takesRequest(about: [customer]) else { return }
-    let id = "p\(parcelCount + 1)"
     if choice < poisonPercent, checker.poisonParcels[customer] == nil {
-      trial.note(operation: "poison-parcel")
-      checker.record(poison: id, of: customer)
-      arrange(.reject(id: id, times: .max))
+      poisonNextParcel(of: customer)
     } else if choice >= 100 - rejectedPercent {
-      arrange(.reject(id: id, times: rejections))
+      arrange(.reject(id: nextParcelID, times: rejections))
     }
     addParcel(for: customer)
-    if trial.isComposed, parcelCount % 8 == 0, trial.isUp[Self.service] {
+    if Swarm(trial).shapeHas("held-back-queries"), parcelCount % 8 == 0, trial.isUp[Self.service] {
       checker.record(query: send(.heldBack(customer: customer)), about: customer)
     }
   }
 
-  private func addParcel(for customer: String) {
+  var nextParcelID: String { "p\(parcelCount + 1)" }
+
+  func addCustomers(_ count: Int) { customers += (1...count).map { "guest\($0)" } }
+
+  func poisonNextParcel(of customer: String) {
+    trial.note(operation: "poison-parcel")
+    checker.record(poison: nextParcelID, of: customer)
+    arrange(.reject(id: nextParcelID, times: .max))
+  }
+
+  func addParcel(for customer: String) {
+    let id = nextParcelID
     parcelCount += 1
-    let id = "p\(parcelCount)"
     trial.note(operation: "parcel")
     checker.record(parcel: id, of: customer)
     feed.add(.init(topic: Parcel.topic, key: customer, value: id))
@@ -95,7 +104,7 @@ final class DispatchClients: Workload {
     for _ in 0..<parcels { addRandomParcel() }
   }
 
-  private func arrange(_ request: CarrierRequest) { trial.arrange(request, at: Self.carrier) }
+  func arrange(_ request: CarrierRequest) { trial.arrange(request, at: Self.carrier) }
 
   // MARK: The operator
 
@@ -125,6 +134,11 @@ final class DispatchClients: Workload {
       redrives.removeAll { $0.request === lost.request }
       sendRedrive(of: lost.customer)
     }
+  }
+
+  func fixAndRedrive(_ customer: String) {
+    if let id = checker.fixPoisonParcel(of: customer) { arrange(.reject(id: id, times: 0)) }
+    redrive(customer)
   }
 
   private func redrive(_ customer: String) {
@@ -182,17 +196,18 @@ final class DispatchClients: Workload {
   func audit() throws {
     try trial.restartForAudit(trial.nodes)
     try checker.requireHeldBackCounts(of: customers)
-    // A hold has no time limit.
-    if trial.isComposed, !blockedCustomers.isEmpty, Swarm(trial).isRare("long-hold") { try trial.waitLong() }
-    for customer in customers { addParcel(for: customer) }
+    if holdsLong, !blockedCustomers.isEmpty {
+      try trial.waitLong()
+      trial.skipYear(at: [Self.service])
+    }
+    for customer in customers.prefix(Self.spreadCustomers.count) { addParcel(for: customer) }
     try settle()
     guard auditsRedrives, !blockedCustomers.isEmpty else { return }
     let customer = trial.choices.element(of: blockedCustomers)
     // A redrive of a customer without held-back parcels must not affect the others.
     redrive(customer + "x")
     if trial.choices.chance(partsPerMillion: 300_000) { try redriveWithoutFix(customer) }
-    if let id = checker.fixPoisonParcel(of: customer) { arrange(.reject(id: id, times: 0)) }
-    redrive(customer)
+    fixAndRedrive(customer)
     addParcel(for: customer)
     try settle()
   }
@@ -208,7 +223,7 @@ final class DispatchClients: Workload {
   }
 
   /// Waits until every parcel is accepted or dead-lettered, and has the held-back counts checked.
-  private func settle(withinMilliseconds limit: Int = DispatchBounds.settleMilliseconds) throws {
+  func settle(withinMilliseconds limit: Int = DispatchBounds.settleMilliseconds) throws {
     try feed.finish(withinMilliseconds: limit, also: runOperator)
     let end = trial.nowMilliseconds + trial.timeLimit(limit)
     while trial.nowMilliseconds < end, try checker.verdict() != .holds { try pass(milliseconds: 100) }

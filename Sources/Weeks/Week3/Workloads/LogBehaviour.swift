@@ -23,7 +23,7 @@ struct LogBehaviour {
   /// Whether the run ends with an audit. The first scenarios have none, because they come before brokers restore their data.
   var isAudited: Bool = true
 
-  /// This behaviour with a composed seed's shape.
+  /// This behaviour with the seed's shape.
   func shaped(by swarm: Swarm) -> LogBehaviour {
     var shaped = self
     if swarm.shapeHas("second-topic"), topics.count == 1 {
@@ -34,7 +34,7 @@ struct LogBehaviour {
     if members > 0, shaped.topics.count == 1 {
       shaped.members = swarm.shape("group-size", members, or: members, 5)
     }
-    shaped.keys = swarm.shape("key-count", keys, or: 12, 40)
+    shaped.keys = swarm.shape("key-count", keys, in: 1...500)
     shaped.namesMembersByTopic = swarm.shapeHas("members-by-topic")
     shaped.pollsAnywhere = swarm.shapeHas("polls-anywhere")
     return shaped

@@ -3,16 +3,38 @@ import Runner
 import Workloads
 
 extension LogClients {
+  /// A check at the end of a run. Each belongs to the scenarios of the step that teaches its rule.
+  enum ClosingCheck {
+    case partitioning, unusualRecords, longPartition, equalRecords, independentGroups, departure
+  }
+
   /// Longer than any message is delayed.
   private static let quietMilliseconds: Int = 3_500
 
-  /// Reads back the records, deletions and offsets, and then checks that what the run has used still works.
+  /// Reads back the records, deletions and offsets, and then runs the scenario's closing checks.
   func audit() throws {
-    guard behaviour.isAudited, trial.lostNodes.isEmpty else { return }
+    guard trial.lostNodes.isEmpty else { return }
+    let swarm = Swarm(trial)
+    if behaviour.isAudited { try auditDurableState() }
+    if closingChecks.contains(.unusualRecords) { try requireUnusualRecordsToSurvive() }
+    if closingChecks.contains(.longPartition) { try requireLongPartitionToSurvive() }
+    if closingChecks.contains(.departure), swarm.samples("departure", oneIn: 2) {
+      var members = GroupMembers(self, ConsumerGroup("returns", of: behaviour.topics[0]))
+      try members.requireOneRebalancePerDeparture()
+    }
+    if closingChecks.contains(.partitioning), swarm.samples("partitioning", oneIn: 4) {
+      try requireKeysInAllPartitions()
+      // The provided log, which is a single node, runs these scenarios too.
+      if trial.nodeCount > 1 { try requireSeveralOwners() }
+    }
+  }
+
+  private func auditDurableState() throws {
     try restartAndReadBack()
     // The checks below are exact, so no delayed request may still arrive.
     try trial.pass(milliseconds: Self.quietMilliseconds)
-    if !knownGroups.isEmpty {
+    try joinUnansweredGroups()
+    if closingChecks.contains(.independentGroups), !knownGroups.isEmpty {
       try requireIndependentGroups()
       try restartAndReadBack()
     }
@@ -20,15 +42,8 @@ extension LogClients {
       for topic in behaviour.topics { try requireRetention(of: topic) }
       try restartAndReadBack()
     }
-    try appendSameRecordTwice()
+    if closingChecks.contains(.equalRecords) { try appendSameRecordTwice() }
     try checker.checkHistories()
-    let swarm = Swarm(trial)
-    if !knownGroups.isEmpty, swarm.samples("departure", oneIn: 4) {
-      var members = GroupMembers(self, ConsumerGroup("returns", of: behaviour.topics[0]), testsLimits: false)
-      try members.requireOneRebalancePerDeparture()
-    }
-    // The provided log, which is a single node, runs these scenarios too.
-    if trial.nodeCount > 1, swarm.samples("owners", oneIn: 4) { try requireSeveralOwners() }
   }
 
   private var knownGroups: [ConsumerGroup] {
@@ -45,21 +60,25 @@ extension LogClients {
     for group in knownGroups { try fetchOffsets(of: group, through: anyBroker) }
   }
 
-  /// Runs a group next to a new one that shares its name or its topic. Nothing in one may affect the other.
-  private func requireIndependentGroups() throws {
-    // Only an answered join shows that retention must respect the group.
+  /// Only an answered join shows that retention must respect a group.
+  private func joinUnansweredGroups() throws {
     for group in knownGroups where checker.groups[group]?.joins.isEmpty != false {
       try join(group, checker.applicants[group]?.min() ?? "m1", through: anyBroker)
     }
+  }
+
+  /// Runs a group next to a new one that shares its name or its topic. Nothing in one may affect the other.
+  private func requireIndependentGroups() throws {
     let group = Self.group(of: trial.choices.element(of: behaviour.topics))
     let neighbour = trial.choices.element(
       of: ["mail", "parcels", "reviews", group.topic + "2"].map(Self.group) + [
-        ConsumerGroup(group.name + "1", of: group.topic)
+        ConsumerGroup(group.name + "1", of: group.topic),
+        ConsumerGroup(group.name + "-eu.1", of: group.topic),
       ])
     for member in (checker.applicants[group] ?? []).sorted() { try leave(group, member, through: anyBroker) }
-    var first = GroupMembers(self, group, testsLimits: true)
-    var second = GroupMembers(self, neighbour, testsLimits: true)
-    let names = trial.choices.element(of: [["m1", "m2"], ["k1", "k2"]])
+    var first = GroupMembers(self, group)
+    var second = GroupMembers(self, neighbour)
+    let names = trial.choices.element(of: [["m1", "m2"], ["k1", "k2"], ["k-1.eu", "k_1"]])
     for member in ["m1", "m2"] { try first.join(member) }
     try first.requireSharing()
     for member in names { try second.join(member) }

@@ -21,6 +21,27 @@ extension LogClients {
     return (partition, offset)
   }
 
+  /// Appends a record for each key, several at a time, and returns their partitions.
+  @discardableResult
+  func append(_ topic: String, keys: [String]) throws -> [Partition] {
+    let batchSize = 16
+    return try stride(from: 0, to: keys.count, by: batchSize).flatMap { first in
+      let start = trial.nowMilliseconds
+      let operations = keys[first...].prefix(batchSize).map {
+        send(newRecord(in: topic, key: $0), to: anyBroker)
+      }
+      return try operations.map { operation in
+        let node = operation.attempts[0].node
+        let reply = try checker.requireSuccess(
+          awaitReply(to: operation), to: operation.details.request, at: node,
+          afterMilliseconds: trial.nowMilliseconds - start, limit: LogBounds.successMilliseconds,
+          "append through n\(node)")
+        guard case .appended(let partition, _) = reply else { throw LabError("unexpected reply: \(reply)") }
+        return partition
+      }
+    }
+  }
+
   @discardableResult
   func poll(_ partition: Partition, from: Int, limit: Int = 1_000, through node: Int) throws -> (
     records: [LogRecord], next: Int

@@ -20,6 +20,7 @@ final class LogClients: ClientWorkload {
   let pool: ClientPool<LogOperation>
   let checker: LogChecker
   let behaviour: LogBehaviour
+  let closingChecks: Set<ClosingCheck>
   /// The percentage of records that may be duplicates when the faults have ended.
   var maxDuplicatePercent: Int = 100
   /// Whether messages may still be delayed. A script's request may then take longer, and is repeated after `.unknown`.
@@ -28,7 +29,8 @@ final class LogClients: ClientWorkload {
   private var valueCount: Int = 0
   private var acknowledgedAppends: Int = 0
 
-  init(_ trial: Trial, _ usual: LogBehaviour = LogBehaviour()) {
+  init(_ trial: Trial, _ usual: LogBehaviour = LogBehaviour(), closingWith checks: Set<ClosingCheck> = []) {
+    closingChecks = checks
     let behaviour = usual.shaped(by: Swarm(trial))
     self.behaviour = behaviour
     for (index, topic) in behaviour.topics.enumerated() {

@@ -65,7 +65,8 @@ final class OrderClients: ClientWorkload {
     default:
       // With similar users, "ana" with the key "17" and "ana1" with "7" look alike when joined.
       let batch = sentOrders.count / 6
-      let name = trial.isComposed ? String(repeating: "1", count: key - 1) + "\(batch)" : "\(batch).\(key)"
+      let similar = String(repeating: "1", count: key - 1) + "\(batch)"
+      let name = swarm.shapeHas("users-similar") ? similar : "\(batch).\(key)"
       place(order, user: user, key: name, by: client)
     }
   }
@@ -111,21 +112,32 @@ final class OrderClients: ClientWorkload {
     }
   }
 
-  /// Retries some requests after a long pause and some new orders, either of which may evict a cached key.
+  /// Retries some requests after many new orders and a long time, either of which may evict a cached key.
   func retryOldKeysMuchLater() throws {
-    let sample = sentOrders.prefix(3) + sentOrders.suffix(3) + trial.choices.shuffled(sentOrders)
-    try trial.waitLong { try work(milliseconds: $0) }
-    try work(milliseconds: 100)
-    try settle()
-    for (client, old) in zip(pool.clients, sample) where trial.takes(.request) {
-      place(old.order, user: old.user, key: old.key, by: client)
+    let old = trial.sample(sentOrders, each: 3)
+    let count = swarm.shape("newer-orders", 0, in: 0...Swarm.maxNewerRequests)
+    if swarm.shapeHas("long-pause") {
+      trial.skipYear(at: [Self.service])
+      try trial.wait(milliseconds: swarm.shape("pause", 1_000_000, in: 1_000...1_000_000), work: { _ in })
+      try work(milliseconds: 100)
+      try settle()
+    }
+    // One user places them all, at a pace that a relay with one event in flight can follow.
+    for number in 0..<count where trial.takesRequest(about: ["newer orders"]) {
+      place(Order(item: items[0], quantity: 1), user: users[0], key: "n\(number)", by: nil)
+      guard number % 10 == 9 else { continue }
+      try trial.pass(milliseconds: 250)
+      try settle()
+    }
+    for retry in old where trial.takes(.request) {
+      place(retry.order, user: retry.user, key: retry.key, by: nil)
     }
   }
 
   // MARK: Phases
 
   func makeNemesis() -> Nemesis {
-    auditsCancellation = trial.isComposed
+    auditsCancellation = true
     let nodes = [Self.log, Self.service]
     let nemesis = Nemesis(swarm, FaultTargets(crashable: nodes, connected: nodes))
     nemesis.preferredVictim = { Self.service }
@@ -135,18 +147,14 @@ final class OrderClients: ClientWorkload {
         trial.isolate([Self.catalogue])
       }
     }
-    if trial.isComposed {
-      nemesis.add("catalogue-unreliable") { [unowned self] _ in
-        checker.isCatalogueReachable = false
-        trial.disturb(Self.catalogue, Self.service)
-      }
+    nemesis.add("catalogue-unreliable") { [unowned self] _ in
+      checker.isCatalogueReachable = false
+      trial.disturb(Self.catalogue, Self.service)
     }
     nemesis.didHeal = { [unowned self] in
       guard !checker.isCatalogueReachable else { return }
-      if trial.isComposed {
-        trial.command(.setLink(from: Self.catalogue, to: Self.service, LinkProfile()))
-        trial.command(.setLink(from: Self.service, to: Self.catalogue, LinkProfile()))
-      }
+      trial.command(.setLink(from: Self.catalogue, to: Self.service, LinkProfile()))
+      trial.command(.setLink(from: Self.service, to: Self.catalogue, LinkProfile()))
       checker.isCatalogueReachable = true
     }
     return nemesis
@@ -176,7 +184,6 @@ final class OrderClients: ClientWorkload {
     try settle()
     try checker.requirePublishedOrders()
     if auditsCancellation { try crashDuringCancellation() }
-    if swarm.samples("progress", oneIn: 5) { try requireDurableProgress() }
   }
 
   /// Crashes the service if it has an effect before it persists a cancellation. The user does not retry, because that would

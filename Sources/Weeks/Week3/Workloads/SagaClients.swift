@@ -28,6 +28,8 @@ final class SagaClients: ClientWorkload {
   var mix = Mix()
   /// How soon after the faults every order must have ended.
   var settleMilliseconds: Int = SagaBounds.settleMilliseconds
+  /// Whether the audit ends with a restart during a saga.
+  var auditsResumption: Bool = false
   /// The requests to send once the service is running again.
   private var retries: [SagaRequest] = []
   private var nextOrderMilliseconds: Int = 0
@@ -111,6 +113,24 @@ final class SagaClients: ClientWorkload {
     }
     send(.start(order: id))
     return id
+  }
+
+  /// Runs many orders, up to a hundred at a time, and lets a year pass. A service that forgets ended sagas then shows it.
+  func runManyOrders() throws {
+    let count = Swarm(trial).shape("newer-orders", 0, in: 0...Swarm.maxNewerRequests)
+    guard count > 0 else { return }
+    try trial.always { try awaitOutcomes(withinMilliseconds: settleMilliseconds) }
+    trial.skipYear(at: [Self.service])
+    for first in stride(from: 0, to: count, by: 100) where trial.takes(.request) {
+      for _ in first..<min(first + 100, count) { startOrder() }
+      try trial.always { try awaitOutcomes(withinMilliseconds: SagaBounds.settleMilliseconds) }
+    }
+  }
+
+  /// A script in which the service must resume hundreds of sagas.
+  func restartDuringManySagas() throws {
+    trial.cancelHandOver()
+    try trial.always { try restartDuringSagas(count: Swarm(trial).shape("open-sagas", 300, in: 2...300)) }
   }
 
   func askForUnknownOrder() { send(.outcome(order: SagaChecker.unknownOrder)) }
@@ -203,16 +223,16 @@ final class SagaClients: ClientWorkload {
     try awaitReplies()
     try checker.requireAllOrNothing()
     try checker.requireReasonsForCancellations(from: oldCount)
-    if trial.isComposed, !checker.isFaultFree { try restartDuringSaga() }
+    if auditsResumption { try restartDuringSagas(count: 1) }
   }
 
-  /// Watches only the participants after the restart, because a query could resume the saga.
-  private func restartDuringSaga() throws {
-    startOrder(slow: [.payment: 300])
+  /// Watches only the participants after the restart, because a query could resume a saga.
+  private func restartDuringSagas(count: Int) throws {
+    for _ in 0..<count { startOrder(slow: [.payment: 300]) }
     try awaitReplies()
     try trial.pass(milliseconds: 100)
     // The participants restart too, so that no late reply resumes it.
     try trial.restartForAudit(trial.nodes)
-    try checker.requireLatestOrderToSettle()
+    try checker.requireLatestOrdersToSettle(count)
   }
 }

@@ -1,7 +1,7 @@
 import Workloads
 
 extension Swarm {
-  /// The usual names or, in some composed seeds, as many that are prefixes of each other or differ only in case.
+  /// The usual names or, in some seeds, as many that are prefixes of each other or differ only in case.
   ///
   /// Unlike `names`, these have no separators: the provided events use them, and the handouts suggest ids that do.
   func similarNames(_ name: String, _ usual: [String]) -> [String] {
