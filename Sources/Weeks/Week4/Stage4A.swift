@@ -86,20 +86,21 @@ extension Stage {
     "4A.clock", "the wall clock jumps forward and backward", points: 1,
     bound: "measure time with the monotonic clock",
     program: "breaker", clusterSizes: [1],
-    workload: { CallerClients($0, BreakerSettings(slowMilliseconds: 200)) }
-  ) { trial, clients in
-    clients.load.longRestPercent = 10
-    clients.load.slowPercent = 10
-    try clients.work(rounds: 80) {
-      let seconds = trial.choices.next(in: -200...200)
-      guard trial.choices.chance(partsPerMillion: 300_000) else { return }
-      trial.command(
-        .setClock(
-          node: CallerClients.caller, driftPartsPerMillion: 0, wallOffsetMicroseconds: seconds * 1_000_000))
-    }
-  } epilogue: { _, clients in
-    try clients.checker.requireOpenings()
-  }
+    workload: { CallerClients($0, BreakerSettings(slowMilliseconds: 200)) },
+    script: { trial, clients in
+      clients.load.longRestPercent = 10
+      clients.load.slowPercent = 10
+      try clients.work(rounds: 80) {
+        let seconds = trial.choices.next(in: -200...200)
+        guard trial.choices.chance(partsPerMillion: 300_000) else { return }
+        trial.command(
+          .setClock(
+            node: CallerClients.caller, driftPartsPerMillion: 0, wallOffsetMicroseconds: seconds * 1_000_000))
+      }
+    },
+    epilogue: { _, clients in
+      try clients.checker.requireOpenings()
+    })
 
   private static let chaos = Scenario(
     "4A.chaos", "new settings and restarts; messages lost, duplicated or late", points: 1,

@@ -56,40 +56,41 @@ extension Stage {
     points: 3,
     bound: "answer at least \(ProxyBounds.answeredPercent)% of the calls that can succeed with retries",
     program: "proxy", clusterSizes: [2], recovers: false,
-    workload: { ProxyClients($0, ProxySettings(), modelling: ProxyClients.drawModelledProxy($0)) }
-  ) { trial, clients in
-    let settings = clients.settings
-    // Two attempts that come to nothing, and the waits for them, take no longer than this.
-    var allowance = RetryAllowance(
-      reserve: settings.retryReserve, percent: settings.retryPercent, delay: 1_500_000)
-    var attainable: [String] = []
-    for _ in 0..<150 {
-      let service = trial.choices.next(in: 0...1)
-      let repetition = clients.repetition()
-      let trouble: Manner.Outcome = trial.choices.element(of: [.fails, .isSilent, .isBusy])
-      let kind = trial.choices.next(in: 0...99)
-      let takes = trial.choices.next(in: 0...100)
-      let rest = trial.choices.next(in: 20...200)
-      guard trial.takes(.request) else {
+    workload: { ProxyClients($0, ProxySettings(), modelling: ProxyClients.drawModelledProxy($0)) },
+    script: { trial, clients in
+      let settings = clients.settings
+      // Two attempts that come to nothing, and the waits for them, take no longer than this.
+      var allowance = RetryAllowance(
+        reserve: settings.retryReserve, percent: settings.retryPercent, delay: 1_500_000)
+      var attainable: [String] = []
+      for _ in 0..<150 {
+        let service = trial.choices.next(in: 0...1)
+        let repetition = clients.repetition()
+        let trouble: Manner.Outcome = trial.choices.element(of: [.fails, .isSilent, .isBusy])
+        let kind = trial.choices.next(in: 0...99)
+        let takes = trial.choices.next(in: 0...100)
+        let rest = trial.choices.next(in: 20...200)
+        guard trial.takes(.request) else {
+          try trial.advance(milliseconds: rest)
+          continue
+        }
+        let good = (kind >= 90 ? Manner.Outcome.refuses : .answers, milliseconds: takes)
+        let bad = (trouble, milliseconds: trouble == .isSilent ? 0 : takes)
+        let name = clients.ask(
+          service, through: clients.testedRoute, within: 5_000, repetition,
+          manners: kind < 2 ? [bad, bad, good] : kind < 10 ? [bad, good] : [good])
+        let isRepeated = kind < 10 && (repetition != .never || trouble == .isBusy)
+        allowance.asked(name, retries: isRepeated ? kind < 2 ? 2 : 1 : 0, at: trial.nowMicroseconds)
+        if kind < 90, kind >= 10 || isRepeated { attainable.append(name) }
         try trial.advance(milliseconds: rest)
-        continue
       }
-      let good = (kind >= 90 ? Manner.Outcome.refuses : .answers, milliseconds: takes)
-      let bad = (trouble, milliseconds: trouble == .isSilent ? 0 : takes)
-      let name = clients.ask(
-        service, through: clients.testedRoute, within: 5_000, repetition,
-        manners: kind < 2 ? [bad, bad, good] : kind < 10 ? [bad, good] : [good])
-      let isRepeated = kind < 10 && (repetition != .never || trouble == .isBusy)
-      allowance.asked(name, retries: isRepeated ? kind < 2 ? 2 : 1 : 0, at: trial.nowMicroseconds)
-      if kind < 90, kind >= 10 || isRepeated { attainable.append(name) }
-      try trial.advance(milliseconds: rest)
-    }
-    try clients.settle(milliseconds: 5_000)
-    try trial.always {
-      try clients.checker.requireRetries(of: attainable.filter(allowance.covers), at: clients.directRoute[0])
-    }
-    if clients.checker.modelledProxy != nil { try answerDuringBackoff(clients) }
-  }
+      try clients.settle(milliseconds: 5_000)
+      try trial.always {
+        try clients.checker.requireRetries(
+          of: attainable.filter(allowance.covers), at: clients.directRoute[0])
+      }
+      if clients.checker.modelledProxy != nil { try answerDuringBackoff(clients) }
+    })
 
   /// A few calls get their answer just after the timeout. A proxy must pass it on or retry, and the model checks which.
   private static func answerDuringBackoff(_ clients: ProxyClients) throws {

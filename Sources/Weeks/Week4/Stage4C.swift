@@ -15,27 +15,27 @@ extension Stage {
     "4C.page", "all services are healthy, with varying latency", points: 2,
     bound: "a page takes no longer than its slowest part", seeds: 16, program: "gateway", clusterSizes: [1],
     fullSeeds: FullSeeds(handsOver: false), recovers: false,
-    workload: { GatewayClients($0) }
-  ) { trial, clients in
-    let maxBurst = Swarm(trial).shape("burst", 3, in: 1...300)
-    let (rounds, bursts) = (min(40, max(2, 120 / maxBurst)), max(1, maxBurst - 2)...maxBurst)
-    for _ in 0..<rounds {
-      let users = (0..<trial.choices.next(in: bursts)).map { _ in trial.choices.next(in: 1...9) }
-      let times = PagePart.allCases.map { _ in trial.choices.next(in: 1...GatewayBounds.wellMilliseconds) }
-      try trial.always {
-        for (part, time) in zip(PagePart.allCases, times) {
-          clients.setMood(
-            of: part.instances.map(\.number), InstanceMood(takesMilliseconds: time...time))
+    workload: { GatewayClients($0) },
+    script: { trial, clients in
+      let maxBurst = Swarm(trial).shape("burst", 3, in: 1...300)
+      let (rounds, bursts) = (min(40, max(2, 120 / maxBurst)), max(1, maxBurst - 2)...maxBurst)
+      for _ in 0..<rounds {
+        let users = (0..<trial.choices.next(in: bursts)).map { _ in trial.choices.next(in: 1...9) }
+        let times = PagePart.allCases.map { _ in trial.choices.next(in: 1...GatewayBounds.wellMilliseconds) }
+        try trial.always {
+          for (part, time) in zip(PagePart.allCases, times) {
+            clients.setMood(
+              of: part.instances.map(\.number), InstanceMood(takesMilliseconds: time...time))
+          }
+          try trial.advance(milliseconds: 1)
         }
-        try trial.advance(milliseconds: 1)
+        let requests = users.map { clients.ask(for: $0) }
+        try clients.settle()
+        try trial.always {
+          try clients.checker.requireParallelFetches(for: requests, serviceMilliseconds: times)
+        }
       }
-      let requests = users.map { clients.ask(for: $0) }
-      try clients.settle()
-      try trial.always {
-        try clients.checker.requireParallelFetches(for: requests, serviceMilliseconds: times)
-      }
-    }
-  }
+    })
 
   private static let other = Scenario(
     "4C.other", "one instance of each service is down, slow or faulty",

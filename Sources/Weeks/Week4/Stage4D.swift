@@ -19,15 +19,15 @@ extension Stage {
   private static let alone = Scenario(
     "4D.alone", "clients send requests one at a time", points: 3, bound: answerBound, program: "bank",
     clusterSizes: [BankBounds.nodes], fullSeeds: FullSeeds(handsOver: false),
-    workload: { BankClients($0, isCalm: true) }
-  ) { trial, clients in
-    clients.habits = .init(transfers: 4, readings: 1, transactions: 2, cents: 1...150)
-    if Swarm(trial).shapeHas("drawn-habits") {
-      clients.habits = BankHabits(Swarm(trial))
-      (clients.habits.repeatsPercent, clients.habits.repeatsNotes) = (0, true)
-    }
-    for _ in 0..<25 { try clients.askAlone() }
-  }
+    workload: { BankClients($0, isCalm: true) },
+    script: { trial, clients in
+      clients.habits = .init(transfers: 4, readings: 1, transactions: 2, cents: 1...150)
+      if Swarm(trial).shapeHas("drawn-habits") {
+        clients.habits = BankHabits(Swarm(trial))
+        (clients.habits.repeatsPercent, clients.habits.repeatsNotes) = (0, true)
+      }
+      for _ in 0..<25 { try clients.askAlone() }
+    })
 
   private static let transfers = Scenario(
     "4D.transfers", "concurrent transfers and reads of all balances", points: 5,
@@ -45,16 +45,16 @@ extension Stage {
   private static let funds = Scenario(
     "4D.funds", "concurrent transfers compete for the same funds", points: 3, bound: answerBound,
     seeds: 32, program: "bank", clusterSizes: [BankBounds.nodes],
-    workload: { BankClients($0, isCalm: true) }
-  ) { trial, clients in
-    clients.homeCheckPeriod = nil
-    clients.habits = .init(transfers: 6, readings: 1, cents: 50...100, restMilliseconds: 0...30)
-    try clients.spendTwice()
-    for _ in 0..<3 {
-      clients.habits.accounts = (0..<3).map { _ in trial.choices.element(of: AccountID.all) }
-      try clients.work(milliseconds: 500)
-    }
-  }
+    workload: { BankClients($0, isCalm: true) },
+    script: { trial, clients in
+      clients.homeCheckPeriod = nil
+      clients.habits = .init(transfers: 6, readings: 1, cents: 50...100, restMilliseconds: 0...30)
+      try clients.spendTwice()
+      for _ in 0..<3 {
+        clients.habits.accounts = (0..<3).map { _ in trial.choices.element(of: AccountID.all) }
+        try clients.work(milliseconds: 500)
+      }
+    })
 
   private static let linked = Scenario(
     "4D.linked", "two concurrent withdrawals from two linked accounts", points: 3, bound: answerBound,
@@ -176,23 +176,23 @@ extension Stage {
   private static let long = Scenario(
     "4D.long", "five minutes of transfers, reads and faults", points: 3, bound: settleBound, seeds: 10,
     program: "bank", clusterSizes: [BankBounds.nodes], isShrunk: false,
-    fullSeeds: FullSeeds(handsOver: false, lastingFaultsOneIn: 1), workload: { BankClients($0) }
-  ) { trial, clients in
-    // With so few seeds, a sample could miss the check.
-    clients.homeCheckPeriod = 1
-    if trial.hasLastingFaults { return try endureLastingFaults(clients) }
-    for phase in 0..<20 {
-      let swarm = Swarm(trial, phase: phase)
-      clients.habits = .init(
-        transfers: 5, readings: swarm.rate("reads", 1, or: 5),
-        accounts: swarm.setting("accounts", AccountID.all, or: Array(AccountID.all.prefix(2))),
-        restMilliseconds: 0...3_000, repeatsPercent: swarm.rate("retries", 10, or: 50))
-      try Nemesis(swarm, FaultTargets(allOf: trial))
-        .run(rounds: 6, milliseconds: 200...3_000) { try clients.work(milliseconds: $0) }
-      try clients.endFaults()
-      try clients.work(milliseconds: max(1_000, (phase + 1) * 15_000 - trial.nowMilliseconds))
-    }
-  }
+    fullSeeds: FullSeeds(handsOver: false, lastingFaultsOneIn: 1), workload: { BankClients($0) },
+    script: { trial, clients in
+      // With so few seeds, a sample could miss the check.
+      clients.homeCheckPeriod = 1
+      if trial.hasLastingFaults { return try endureLastingFaults(clients) }
+      for phase in 0..<20 {
+        let swarm = Swarm(trial, phase: phase)
+        clients.habits = .init(
+          transfers: 5, readings: swarm.rate("reads", 1, or: 5),
+          accounts: swarm.setting("accounts", AccountID.all, or: Array(AccountID.all.prefix(2))),
+          restMilliseconds: 0...3_000, repeatsPercent: swarm.rate("retries", 10, or: 50))
+        try Nemesis(swarm, FaultTargets(allOf: trial))
+          .run(rounds: 6, milliseconds: 200...3_000) { try clients.work(milliseconds: $0) }
+        try clients.endFaults()
+        try clients.work(milliseconds: max(1_000, (phase + 1) * 15_000 - trial.nowMilliseconds))
+      }
+    })
 
   /// A busier bank than usual, so that an outage or a slowdown begins with transactions in progress.
   private static func endureLastingFaults(_ clients: BankClients) throws {

@@ -40,25 +40,25 @@ extension Stage {
       "detect each crash and each restart within \(Double(HealingBounds.detectionMilliseconds) / 1_000) s",
     seeds: 32, program: "supervisor", clusterSizes: [1], fullSeeds: FullSeeds(handsOver: false),
     recovers: false,
-    workload: { HealingClients($0) }
-  ) { trial, clients in
-    let swarm = Swarm(trial)
-    clients.testsFailover = false
-    try trial.advance(milliseconds: trial.choices.next(in: 4_000...8_000))
-    let node = trial.choices.element(of: HealingClients.instances)
-    if swarm.shapeHas("interruption") { try interruptAndRelearn(node, clients) }
-    if swarm.shapeHas("repeated-crashes") { try crashRepeatedly(node, clients) }
-    for _ in 0..<2 {
-      if swarm.shapeHas("clock-jumps") { trial.jumpWallClock(of: HealingClients.supervisor) }
-      try clients.crash(node, suspectedWithinMilliseconds: HealingBounds.detectionMilliseconds)
-      let downtime = swarm.shape("downtime", trial.choices.next(in: 15_000...25_000), in: 1...300_000)
-      try trial.advance(milliseconds: downtime)
-      trial.boot(node)
-      try trial.pass(milliseconds: HealingBounds.detectionMilliseconds)
-      try clients.checker.requireTrust(in: node)
-      try trial.advance(milliseconds: trial.choices.next(in: 0...2_000))
-    }
-  }
+    workload: { HealingClients($0) },
+    script: { trial, clients in
+      let swarm = Swarm(trial)
+      clients.testsFailover = false
+      try trial.advance(milliseconds: trial.choices.next(in: 4_000...8_000))
+      let node = trial.choices.element(of: HealingClients.instances)
+      if swarm.shapeHas("interruption") { try interruptAndRelearn(node, clients) }
+      if swarm.shapeHas("repeated-crashes") { try crashRepeatedly(node, clients) }
+      for _ in 0..<2 {
+        if swarm.shapeHas("clock-jumps") { trial.jumpWallClock(of: HealingClients.supervisor) }
+        try clients.crash(node, suspectedWithinMilliseconds: HealingBounds.detectionMilliseconds)
+        let downtime = swarm.shape("downtime", trial.choices.next(in: 15_000...25_000), in: 1...300_000)
+        try trial.advance(milliseconds: downtime)
+        trial.boot(node)
+        try trial.pass(milliseconds: HealingBounds.detectionMilliseconds)
+        try clients.checker.requireTrust(in: node)
+        try trial.advance(milliseconds: trial.choices.next(in: 0...2_000))
+      }
+    })
 
   /// Restarts the supervisor or pauses an instance. Two minutes later, the detector must be as quick and accurate as before.
   private static func interruptAndRelearn(_ node: Int, _ clients: HealingClients) throws {
@@ -105,29 +105,29 @@ extension Stage {
   private static let failover = Scenario(
     "4F.failover", "the primary crashes and another instance takes over", points: 2, bound: failoverBound,
     program: "supervisor", clusterSizes: [1], fullSeeds: FullSeeds(lastingFaultsOneIn: 4),
-    recovers: false, workload: { HealingClients($0, startsUnevenly: FailoverScript($0) == .secondFaults) }
-  ) { trial, clients in
-    let script = FailoverScript(trial)
-    if script == .secondFaults {
-      let faults = trial.choices.shuffled(HealingClients.SecondFault.allCases).prefix(3)
-      return try trial.withoutHandOver { for fault in faults { try clients.failOver(with: fault) } }
-    }
-    if script == .lostPrimary { trial.cancelHandOver() }
-    try clients.awaitPrimary()
-    for _ in 0..<2 {
-      guard let primary = clients.leaders.last else { continue }
-      if script == .lostPrimary, trial.lostNodes.isEmpty {
-        trial.crashForever(primary)
-      } else {
-        trial.crash(primary)
+    recovers: false, workload: { HealingClients($0, startsUnevenly: FailoverScript($0) == .secondFaults) },
+    script: { trial, clients in
+      let script = FailoverScript(trial)
+      if script == .secondFaults {
+        let faults = trial.choices.shuffled(HealingClients.SecondFault.allCases).prefix(3)
+        return try trial.withoutHandOver { for fault in faults { try clients.failOver(with: fault) } }
       }
-      try clients.workUntilAnotherLeads(than: primary)
-      try clients.work(milliseconds: trial.choices.next(in: 0...500))
-      trial.boot(primary)
-      try trial.advance(milliseconds: trial.choices.next(in: 1_000...3_000))
-    }
-    try clients.settle()
-  }
+      if script == .lostPrimary { trial.cancelHandOver() }
+      try clients.awaitPrimary()
+      for _ in 0..<2 {
+        guard let primary = clients.leaders.last else { continue }
+        if script == .lostPrimary, trial.lostNodes.isEmpty {
+          trial.crashForever(primary)
+        } else {
+          trial.crash(primary)
+        }
+        try clients.workUntilAnotherLeads(than: primary)
+        try clients.work(milliseconds: trial.choices.next(in: 0...500))
+        trial.boot(primary)
+        try trial.advance(milliseconds: trial.choices.next(in: 1_000...3_000))
+      }
+      try clients.settle()
+    })
 
   private static let still = Scenario(
     "4F.still", "a paused or partitioned primary returns after failover", points: 2,
@@ -184,31 +184,31 @@ extension Stage {
     "4F.chaos", "supervisor and instances crash, and messages are lost", points: 3,
     bound: "recover fully within \(HealingBounds.upgradeSeconds) s after the last fault",
     program: "supervisor", clusterSizes: [1], fullSeeds: FullSeeds(lastingFaultsOneIn: 2), recovers: false,
-    workload: { HealingClients($0) }
-  ) { trial, clients in
-    clients.testsUpgrades = true
-    clients.testsSharedHosts = true
-    if Swarm(trial).shapeHas("faults-during-upgrade") { return try clients.awaitPrimary() }
-    for phase in 0..<2 {
-      try clients.endureFaults(Swarm(trial, phase: phase), rounds: 5)
-      try trial.endFaults()
-      try clients.work(milliseconds: trial.choices.next(in: 200...1_000))
-    }
-    try trial.always {
-      try trial.endFaults()
-      try clients.upgrade(to: 2)
-      // Without a limit, the run would never end if the upgrade left no primary.
-      clients.patienceMilliseconds = trial.nowMilliseconds + HealingBounds.upgradeSeconds * 1_000
-      try clients.settle()
-      // A supervisor that has just restarted knows an instance by a single heartbeat.
-      trial.crash(HealingClients.supervisor)
-      trial.boot(HealingClients.supervisor)
-      try trial.advance(milliseconds: HealingBounds.beatMilliseconds + 20)
-      try clients.crash(
-        trial.choices.element(of: HealingClients.instances),
-        suspectedWithinMilliseconds: HealingBounds.slowDetectionSeconds * 1_000)
-    }
-  }
+    workload: { HealingClients($0) },
+    script: { trial, clients in
+      clients.testsUpgrades = true
+      clients.testsSharedHosts = true
+      if Swarm(trial).shapeHas("faults-during-upgrade") { return try clients.awaitPrimary() }
+      for phase in 0..<2 {
+        try clients.endureFaults(Swarm(trial, phase: phase), rounds: 5)
+        try trial.endFaults()
+        try clients.work(milliseconds: trial.choices.next(in: 200...1_000))
+      }
+      try trial.always {
+        try trial.endFaults()
+        try clients.upgrade(to: 2)
+        // Without a limit, the run would never end if the upgrade left no primary.
+        clients.patienceMilliseconds = trial.nowMilliseconds + HealingBounds.upgradeSeconds * 1_000
+        try clients.settle()
+        // A supervisor that has just restarted knows an instance by a single heartbeat.
+        trial.crash(HealingClients.supervisor)
+        trial.boot(HealingClients.supervisor)
+        try trial.advance(milliseconds: HealingBounds.beatMilliseconds + 20)
+        try clients.crash(
+          trial.choices.element(of: HealingClients.instances),
+          suspectedWithinMilliseconds: HealingBounds.slowDetectionSeconds * 1_000)
+      }
+    })
 
   private static let failoverBound: Text =
     "every client gets a number within \(HealingBounds.failoverMilliseconds / 1_000) s"
