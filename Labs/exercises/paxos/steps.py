@@ -11,12 +11,35 @@ from paxos import contract
 from paxos.contract import PROPOSERS, Append, Done, Get, Propose, Value
 from protocol import PREPARE, slots
 
+HOUR_MS = 3_600_000
+CONCURRENT_APPENDS = 20
+
+
+def clock_jump_ms(run: Run) -> int:
+    """How far wall clocks jump. In most seeds, they do not."""
+    return run.quantity("clock jump", 0, 0, 6 * HOUR_MS)
+
+
+def set_clocks(run: Run, nodes: NodeId | list[NodeId], offset_ms: int) -> None:
+    """Keeps jumps of 0 ms off the failure screen."""
+    if offset_ms:
+        run.set_clock(nodes, offset_ms)
+
+
+def new_client(run: Run) -> int:
+    client: int = run.memory.get("client", 10) + 1
+    run.memory["client"] = client
+    return client
+
 
 def new_request(run: Run, *, reads: bool = False) -> Any:
-    client = run.memory["client"] = run.memory.get("client", 10) + 1
+    client = new_client(run)
     if run.role("n1") == "replica":
         return Get("k", client, 1) if reads else Append("k", f"<{client}>", client, 1)
-    return Propose(run.memory.get("only value") or f"{run.choice(list('abc'))}{client}")
+    value = run.memory.get("only value") or f"{run.choice(list('abc'))}{client}"
+    # Every other value keeps its usual length, so that empty values have rivals.
+    length = run.memory.get("value length", len(value)) if client % 2 == 0 else len(value)
+    return Propose(value.ljust(length, ".")[:length])
 
 
 def propose_one_value(run: Run) -> None:
@@ -38,10 +61,25 @@ def serves(run: Run, nodes: list[NodeId], request: Any) -> bool:
     while not isinstance(reply := run.try_call(node, request, client=request.client), Value | Done):
         if run.now_ms > deadline:
             text = "A client retried {0} at {1} for 60 s, and got no result."
-            run.violation(text, request, ", ".join(nodes), nodes=nodes)
+            run.violation(text, request, ", ".join(dict.fromkeys(nodes)), nodes=nodes)
         node = reply.leader if reply and reply.leader in nodes else run.choice(nodes)
         run.wait(min(500, 20 + run.now_ms - start))
     return True
+
+
+def serves_many_clients(run: Run, nodes: list[NodeId], count: int) -> None:
+    """Each of so many new clients appends to a key of its own."""
+    clients = [new_client(run) for _ in range(count)]
+    appends = [Append(f"k{client}", "x", client, 1) for client in clients]
+    for start in range(0, count, CONCURRENT_APPENDS):
+        first, *rest = appends[start : start + CONCURRENT_APPENDS]
+        serves(run, nodes, first)
+        node = run.operations[-1].node
+        attempts = [ask(run, node, each) for each in rest]
+        run.wait(50)
+        for attempt in attempts:
+            if attempt.reply != Done():
+                serves(run, [node, *nodes], attempt.request)
 
 
 def cast(run: Run) -> tuple[list[NodeId], list[NodeId], list[NodeId]]:
@@ -81,3 +119,8 @@ def deliver(run: Run, kind: Any, sender: Any = None, to: Any = None, copy: bool 
         if copy:
             run.duplicate(message)
         run.deliver(message)
+
+
+def drop_held(run: Run) -> None:
+    for message in run.held():
+        run.drop(message)
