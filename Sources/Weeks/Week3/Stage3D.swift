@@ -79,6 +79,7 @@ extension Stage {
       try clients.work(milliseconds: trial.choices.next(in: 50...600), untilCrashOf: [SagaClients.service])
       try trial.endCrashes()
     }
+    if Swarm(trial).samples("restart-at-pivot", oneIn: 2) { try clients.restartAtPivot() }
   }
   .reaching("a node crashes between two effects of a handler")
 

@@ -133,6 +133,17 @@ final class SagaClients: ClientWorkload {
     try trial.always { try restartDuringSagas(count: Swarm(trial).shape("open-sagas", 300, in: 2...300)) }
   }
 
+  /// Restarts the service while a parcel is being shipped, and cuts off an earlier participant. A service that has not
+  /// persisted the pivot repeats that step, times out, and compensates it.
+  func restartAtPivot() throws {
+    if trial.takes(.request) { startOrder(slow: [.shipping: 2_000]) }
+    try wait(milliseconds: 500)
+    trial.crash(Self.service)
+    trial.isolate([SagaStep.payment.participant.number])
+    try trial.endCrashes()
+    try wait(milliseconds: 3_000)
+  }
+
   func askForUnknownOrder() { send(.outcome(order: SagaChecker.unknownOrder)) }
 
   private func send(_ request: SagaRequest) {
