@@ -163,7 +163,7 @@ extension Stage {
       no request fails or waits more than \(HealingBounds.patienceMilliseconds) ms; finish within \
       \(HealingBounds.upgradeSeconds) s
       """,
-    program: "supervisor", clusterSizes: [1], recovers: false,
+    seeds: 96, program: "supervisor", clusterSizes: [1], recovers: false,
     workload: { HealingClients($0) }
   ) { trial, clients in
     let swarm = Swarm(trial)
