@@ -31,24 +31,26 @@ extension Stage {
     program: "raft",
     clusterSizes: [3, 4, 5, 7], fullSeeds: FullSeeds(lastingFaultsOneIn: 2, clusterSizes: [3, 4, 5, 6, 7]),
     faultRounds: 15,
-    workload: { RaftCluster($0, in: .leaderElection) }
-  ) { trial, cluster in
-    let downtime = Swarm(trial).shape("follower-downtime", 0, in: 0...RaftCluster.maxDowntimeMilliseconds)
-    if downtime > 0 { try trial.withoutHandOver { try cluster.restartFollower(afterMilliseconds: downtime) } }
-    for _ in 0..<3 {
-      let old = try cluster.awaitLeader()
-      let oldTerm = cluster.term(old)
-      let crashes = trial.choices.chance(partsPerMillion: 500_000)
-      if crashes { trial.crash(old) } else { trial.isolate([old]) }
-      let others = trial.nodes.filter { $0 != old }
-      try trial.advance(milliseconds: 1)
-      let new = try cluster.checker.awaitNewLeader(among: others, after: oldTerm)
-      try trial.advance(milliseconds: trial.choices.next(in: 0...1_000))
-      if crashes { trial.boot(old) } else { trial.heal() }
-      try cluster.awaitLeader()
-      try cluster.checker.requireStepDown(of: old, from: oldTerm, reaching: new)
-    }
-  }
+    workload: { RaftCluster($0, in: .leaderElection) },
+    script: { trial, cluster in
+      let downtime = Swarm(trial).shape("follower-downtime", 0, in: 0...RaftCluster.maxDowntimeMilliseconds)
+      if downtime > 0 {
+        try trial.withoutHandOver { try cluster.restartFollower(afterMilliseconds: downtime) }
+      }
+      for _ in 0..<3 {
+        let old = try cluster.awaitLeader()
+        let oldTerm = cluster.term(old)
+        let crashes = trial.choices.chance(partsPerMillion: 500_000)
+        if crashes { trial.crash(old) } else { trial.isolate([old]) }
+        let others = trial.nodes.filter { $0 != old }
+        try trial.advance(milliseconds: 1)
+        let new = try cluster.checker.awaitNewLeader(among: others, after: oldTerm)
+        try trial.advance(milliseconds: trial.choices.next(in: 0...1_000))
+        if crashes { trial.boot(old) } else { trial.heal() }
+        try cluster.awaitLeader()
+        try cluster.checker.requireStepDown(of: old, from: oldTerm, reaching: new)
+      }
+    })
 
   private static let majority = Scenario(
     "1A.majority", "no node becomes leader without a majority", points: 2,

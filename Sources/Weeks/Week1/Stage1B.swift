@@ -26,22 +26,22 @@ extension Stage {
   private static let followers = Scenario(
     "1B.followers", "followers are isolated and then reconnect", points: 3, seeds: 48, program: "raft",
     clusterSizes: [3, 5, 7], recovers: false,
-    workload: { RaftCluster($0, in: .logReplication, checking: [.resending]) }
-  ) { trial, cluster in
-    let backlog = Swarm(trial).shape("backlog", 0, in: 0...300)
-    if backlog > 0 { try trial.withoutHandOver { try cluster.catchUpFollower(missing: backlog) } }
-    try cluster.awaitLeader()
-    for _ in 0..<3 {
-      let leader = try cluster.awaitLeader()
-      let others = trial.choices.shuffled(trial.nodes.filter { $0 != leader })
-      let cut = Array(others.prefix(trial.nodeCount - trial.majority))
-      trial.isolate(cut)
-      try cluster.agree(on: 3, among: trial.nodes.filter { !cut.contains($0) })
-      trial.heal()
-      try cluster.agree(on: 1)
-    }
-    try cluster.loseRejections()
-  }
+    workload: { RaftCluster($0, in: .logReplication, checking: [.resending]) },
+    script: { trial, cluster in
+      let backlog = Swarm(trial).shape("backlog", 0, in: 0...300)
+      if backlog > 0 { try trial.withoutHandOver { try cluster.catchUpFollower(missing: backlog) } }
+      try cluster.awaitLeader()
+      for _ in 0..<3 {
+        let leader = try cluster.awaitLeader()
+        let others = trial.choices.shuffled(trial.nodes.filter { $0 != leader })
+        let cut = Array(others.prefix(trial.nodeCount - trial.majority))
+        trial.isolate(cut)
+        try cluster.agree(on: 3, among: trial.nodes.filter { !cut.contains($0) })
+        trial.heal()
+        try cluster.agree(on: 1)
+      }
+      try cluster.loseRejections()
+    })
 
   private static let leaders = Scenario(
     "1B.leaders", "leaders are isolated, one after another", points: 3, seeds: 80, program: "raft",
@@ -70,46 +70,47 @@ extension Stage {
     "1B.minority", "a leader without a majority commits nothing", points: 3,
     bound: "no commit in a minority partition", program: "raft",
     clusterSizes: [3, 4, 5, 7], fullSeeds: FullSeeds(clusterSizes: [3]), recovers: false,
-    workload: { RaftCluster($0, in: .logReplication, checking: [.proposalReplies]) }
-  ) { trial, cluster in
-    let reelects = cluster.plays("former-leader")
-    let leader = try cluster.awaitLeader()
-    try cluster.agree(on: 2)
-    let others = trial.choices.shuffled(trial.nodes.filter { $0 != leader })
-    // The leader keeps as many followers as a minority has room for.
-    let kept = [leader] + others.prefix(trial.majority - 2)
-    trial.partition([kept, others.filter { !kept.contains($0) }])
-    try trial.advance(milliseconds: 50)
-    let commit = cluster.commitIndex(leader)
-    let commands = (0..<5).map { _ in cluster.propose(to: leader) }
-    try trial.advance(milliseconds: 3_000)
-    try cluster.checker.requireNoCommit(beyond: commit, of: commands, in: kept)
-    // By now, some nodes may know of no leader.
-    try cluster.requireAnswers()
-    trial.heal()
-    try cluster.agree(on: 2)
-    if reelects { try cluster.reelectFormerLeader() }
-  }
+    workload: { RaftCluster($0, in: .logReplication, checking: [.proposalReplies]) },
+    script: { trial, cluster in
+      let reelects = cluster.plays("former-leader")
+      let leader = try cluster.awaitLeader()
+      try cluster.agree(on: 2)
+      let others = trial.choices.shuffled(trial.nodes.filter { $0 != leader })
+      // The leader keeps as many followers as a minority has room for.
+      let kept = [leader] + others.prefix(trial.majority - 2)
+      trial.partition([kept, others.filter { !kept.contains($0) }])
+      try trial.advance(milliseconds: 50)
+      let commit = cluster.commitIndex(leader)
+      let commands = (0..<5).map { _ in cluster.propose(to: leader) }
+      try trial.advance(milliseconds: 3_000)
+      try cluster.checker.requireNoCommit(beyond: commit, of: commands, in: kept)
+      // By now, some nodes may know of no leader.
+      try cluster.requireAnswers()
+      trial.heal()
+      try cluster.agree(on: 2)
+      if reelects { try cluster.reelectFormerLeader() }
+    })
 
   private static let rejoin = Scenario(
     "1B.rejoin", "rejoining nodes discard conflicting entries and catch up", points: 3, seeds: 96,
     program: "raft",
     clusterSizes: [3, 5], fullSeeds: FullSeeds(lastingFaultsOneIn: 2, clusterSizes: [3, 4, 5, 6]),
     faultRounds: 15,
-    workload: { RaftCluster($0, in: .logReplication, checking: [.resending, .proposalReplies]) }
-  ) { trial, cluster in
-    for _ in 0..<4 {
-      let leader = try cluster.awaitLeader()
-      let others = trial.choices.shuffled(trial.nodes.filter { $0 != leader })
-      let kept = [leader] + others.prefix(trial.choices.next(in: 0...(trial.nodeCount - trial.majority - 1)))
-      let rest = trial.nodes.filter { !kept.contains($0) }
-      trial.partition([kept, rest])
-      for _ in 0..<trial.choices.next(in: 1...12) { cluster.propose(to: leader) }
-      try cluster.agree(on: trial.choices.next(in: 1...6), among: rest)
-      trial.heal()
-      try cluster.agree(on: 1)
-    }
-  }
+    workload: { RaftCluster($0, in: .logReplication, checking: [.resending, .proposalReplies]) },
+    script: { trial, cluster in
+      for _ in 0..<4 {
+        let leader = try cluster.awaitLeader()
+        let others = trial.choices.shuffled(trial.nodes.filter { $0 != leader })
+        let kept =
+          [leader] + others.prefix(trial.choices.next(in: 0...(trial.nodeCount - trial.majority - 1)))
+        let rest = trial.nodes.filter { !kept.contains($0) }
+        trial.partition([kept, rest])
+        for _ in 0..<trial.choices.next(in: 1...12) { cluster.propose(to: leader) }
+        try cluster.agree(on: trial.choices.next(in: 1...6), among: rest)
+        trial.heal()
+        try cluster.agree(on: 1)
+      }
+    })
 
   private static let concurrent = Scenario(
     "1B.concurrent", "many concurrent proposals", points: 1,

@@ -50,25 +50,25 @@ extension Stage {
   private static let votes = Scenario(
     "1C.votes", "nodes crash right after granting a vote", points: 3, seeds: 96, program: "raft",
     clusterSizes: [3], fullSeeds: FullSeeds(clusterSizes: [5]), recovers: false,
-    workload: { RaftCluster($0, in: .persistence, startsNodes: false) }
-  ) { trial, cluster in
-    if cluster.plays("three-candidates") { return try cluster.requestVotesAcrossRestarts() }
-    // Delays of the length of a timeout: several candidates ask in one term.
-    trial.setAllLinks(LinkProfile(delayMicroseconds: 1_000...120_000))
-    let crashes = StatusCrashes(
-      trial, whenChanged: [.vote], partsPerMillion: 500_000, at: [.afterLastSend, .afterEverything])
-    trial.boot(trial.nodes)
-    for _ in 0..<8 {
-      // Each voter is back before the next request arrives.
-      for _ in 0..<40 {
-        try trial.advance(milliseconds: 8)
-        trial.boot(trial.nodes.filter { !trial.isUp[$0] })
+    workload: { RaftCluster($0, in: .persistence, startsNodes: false) },
+    script: { trial, cluster in
+      if cluster.plays("three-candidates") { return try cluster.requestVotesAcrossRestarts() }
+      // Delays of the length of a timeout: several candidates ask in one term.
+      trial.setAllLinks(LinkProfile(delayMicroseconds: 1_000...120_000))
+      let crashes = StatusCrashes(
+        trial, whenChanged: [.vote], partsPerMillion: 500_000, at: [.afterLastSend, .afterEverything])
+      trial.boot(trial.nodes)
+      for _ in 0..<8 {
+        // Each voter is back before the next request arrives.
+        for _ in 0..<40 {
+          try trial.advance(milliseconds: 8)
+          trial.boot(trial.nodes.filter { !trial.isUp[$0] })
+        }
+        if let leader = cluster.leader(among: Array(trial.nodes)) { trial.crash(leader) }
       }
-      if let leader = cluster.leader(among: Array(trial.nodes)) { trial.crash(leader) }
-    }
-    try crashes.end()
-    try cluster.recover()
-  }
+      try crashes.end()
+      try cluster.recover()
+    })
 
   private static let figure8 = Scenario(
     "1C.figure8", "Figure 8 of the paper, step by step", points: 2, seeds: 80, program: "raft",

@@ -105,40 +105,42 @@ extension Stage {
   private static let preVote = Scenario(
     "1F.prevote", "an isolated node rejoins without disrupting the leader", points: 2,
     bound: "the term does not increase", seeds: 80, program: "elastic", clusterSizes: [3, 5], recovers: false,
-    workload: { RaftCluster($0, in: .administration) }
-  ) { trial, cluster in
-    if trial.nodeCount == 3, cluster.plays("older-term") { return try cluster.electLongerLogFromOlderTerm() }
-    if cluster.plays("quiet-minority") { try cluster.requireQuietMinority() }
-    try cluster.requireQuietLaggard()
-    for _ in 0..<2 {
-      let leader = try cluster.awaitLeader()
-      try cluster.agree(on: 1)
-      let away = trial.choices.element(of: trial.nodes.filter { $0 != leader })
-      let others = trial.nodes.filter { $0 != away }
-      let term = cluster.term(away)
-      trial.isolate([away])
-      try cluster.agree(on: trial.choices.next(in: 0...3), among: others)
-      try trial.advance(milliseconds: 4_000)
-      try cluster.checker.requireTerm(term, atIsolated: away)
-      guard cluster.isLeader(leader), cluster.term(leader) == term else {
-        throw NotExercised("the leader changed unexpectedly")
+    workload: { RaftCluster($0, in: .administration) },
+    script: { trial, cluster in
+      if trial.nodeCount == 3, cluster.plays("older-term") {
+        return try cluster.electLongerLogFromOlderTerm()
       }
-      trial.heal()
-      try cluster.checker.requireStable(
-        leader, milliseconds: 2_000, disruptor: away,
-        because: "This happened after the isolated node n\(away) reconnected.")
-      try cluster.agree(on: 1)
-    }
-    // Replies now take as long as a timeout, so some arrive after their election has ended.
-    cluster.checker.forbidLeadersToCampaign()
-    trial.setAllLinks(LinkProfile(delayMicroseconds: 1_000...120_000))
-    for _ in 0..<8 {
-      if let leader = cluster.leader(among: Array(trial.nodes)) { trial.crash(leader) }
-      try trial.advance(milliseconds: 1_500)
-      trial.boot(trial.nodes.filter { !trial.isUp[$0] })
-    }
-    try cluster.recover()
-  }
+      if cluster.plays("quiet-minority") { try cluster.requireQuietMinority() }
+      try cluster.requireQuietLaggard()
+      for _ in 0..<2 {
+        let leader = try cluster.awaitLeader()
+        try cluster.agree(on: 1)
+        let away = trial.choices.element(of: trial.nodes.filter { $0 != leader })
+        let others = trial.nodes.filter { $0 != away }
+        let term = cluster.term(away)
+        trial.isolate([away])
+        try cluster.agree(on: trial.choices.next(in: 0...3), among: others)
+        try trial.advance(milliseconds: 4_000)
+        try cluster.checker.requireTerm(term, atIsolated: away)
+        guard cluster.isLeader(leader), cluster.term(leader) == term else {
+          throw NotExercised("the leader changed unexpectedly")
+        }
+        trial.heal()
+        try cluster.checker.requireStable(
+          leader, milliseconds: 2_000, disruptor: away,
+          because: "This happened after the isolated node n\(away) reconnected.")
+        try cluster.agree(on: 1)
+      }
+      // Replies now take as long as a timeout, so some arrive after their election has ended.
+      cluster.checker.forbidLeadersToCampaign()
+      trial.setAllLinks(LinkProfile(delayMicroseconds: 1_000...120_000))
+      for _ in 0..<8 {
+        if let leader = cluster.leader(among: Array(trial.nodes)) { trial.crash(leader) }
+        try trial.advance(milliseconds: 1_500)
+        trial.boot(trial.nodes.filter { !trial.isUp[$0] })
+      }
+      try cluster.recover()
+    })
 
   private static let oneWay = Scenario(
     "1F.oneway", "a node that misses heartbeats does not disrupt the leader", points: 1,
@@ -340,12 +342,12 @@ extension Stage {
     program: "elastic-replica",
     clusterSizes: [3, 5], spareNodes: 2,
     fullSeeds: FullSeeds(lastingFaultsOneIn: 4, clusterSizes: [3, 4, 5]), recovers: false,
-    workload: { RaftCluster($0, in: .administration, checking: [.membershipChange], replicatesLedger: true) }
-  ) { trial, cluster in
-    try trial.advance(milliseconds: 1)
-    try cluster.checker.requireMembersShown()
-    try cluster.injectFaults(rounds: 36)
-    try cluster.endFaults()
-    try cluster.agreeAmongMembers()
-  }
+    workload: { RaftCluster($0, in: .administration, checking: [.membershipChange], replicatesLedger: true) },
+    script: { trial, cluster in
+      try trial.advance(milliseconds: 1)
+      try cluster.checker.requireMembersShown()
+      try cluster.injectFaults(rounds: 36)
+      try cluster.endFaults()
+      try cluster.agreeAmongMembers()
+    })
 }
