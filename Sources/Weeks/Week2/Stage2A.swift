@@ -109,7 +109,7 @@ extension Stage {
 
   private static let jump = Scenario(
     "2A.jump", "hybrid clocks when wall clocks jump forward and backward", points: 1,
-    bound: "wall clocks are off by up to \(Swarm.maxClockOffsetDays) days", program: "hybrid",
+    bound: "wall clocks are off by up to \(ClockBounds.jumpMilliseconds) ms", program: "hybrid",
     clusterSizes: [3, 4, 5], fullSeeds: FullSeeds(handsOver: false), recovers: false
   ) { trial in
     let run = ClockRun(trial, checking: .hybrid())

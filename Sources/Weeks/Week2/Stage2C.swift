@@ -100,7 +100,7 @@ extension Stage {
     trial.setAllLinks(.harsh)
     return clients
   } script: { trial, clients in
-    let maxOffset = Swarm(trial).clockOffsetMilliseconds * 1_000
+    let maxOffset = ClockBounds.jumpMilliseconds * 1_000
     for _ in 0..<6 {
       // Whoever takes the newest for the one with the latest time loses writes, and who measures time by such a clock has none.
       for node in trial.nodes {

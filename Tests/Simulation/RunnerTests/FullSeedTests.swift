@@ -55,6 +55,16 @@ struct FullSeedTests {
     for digits in 1...5 { #expect(sizes.count { "\($0)".count == digits } > 25) }
   }
 
+  @Test func `A similar seed is another run with the same variations`() throws {
+    let mixed = scenario(FullSeeds())
+    for swarm in try swarms(0..<16, base: 77) {
+      let seed = mixed.seed(1, like: swarm.trial.seed)
+      let similar = try #require(try swarms(0..<1, base: seed).first)
+      #expect(seed != swarm.trial.seed)
+      #expect((0..<9).allSatisfy { similar.shapeHas("\($0)", oneIn: 8) == swarm.shapeHas("\($0)", oneIn: 8) })
+    }
+  }
+
   @Test func `Similar names are distinct`() throws {
     let names = Set(
       try swarms(0..<200, base: 77).map { $0.names("topics", ["orders", "payments", "stock"]) })

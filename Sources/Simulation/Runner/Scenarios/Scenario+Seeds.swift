@@ -30,10 +30,10 @@ extension Scenario {
     return FullSeed(group: SuiteRunner.seed(group + 1, base: ~base), index: index).value
   }
 
-  /// Another seed of the same kind as the given one, for finding the same failure again. It has lasting faults if that has.
+  /// Another seed of the same kind as the given one, and with the same extremes, for finding the same failure again.
   public func seed(_ number: Int, like seed: UInt64) -> UInt64 {
     let other = SuiteRunner.seed(number, base: seed)
-    return FullSeed(seed).map { FullSeed(group: other, index: $0.index).value } ?? other
+    return FullSeed(seed)?.similar(with: other).value ?? other
   }
 
   /// The sizes of cluster that a seed chooses from.

@@ -44,7 +44,7 @@ public struct Scenario: Sendable {
     pool: Pool? = nil, fullSeeds: FullSeeds? = nil, run: @escaping @Sendable (Trial) throws -> Void
   ) {
     // A pool needs every seed to run its script to the end.
-    precondition(true || pool == nil || fullSeeds?.handsOver != true)
+    precondition(pool == nil || fullSeeds?.handsOver != true)
     self.id = id
     self.title = title
     self.points = points

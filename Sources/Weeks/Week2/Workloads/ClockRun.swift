@@ -28,10 +28,9 @@ final class ClockRun: Workload {
   /// Lets every node take steps and send messages for a while. At the end all are up, all has arrived, and
   /// enough has happened to check.
   func live(_ faults: Faults = Faults(), rounds: Int = 30) throws {
-    let swarm = Swarm(trial)
-    let burstSize = swarm.shape("burst", 0, in: 0...300)
+    let burstSize = Swarm(trial).shape("burst", 0, in: 0...300)
     let burstRound = burstSize > 0 ? trial.choices.next(in: 0...rounds - 1) : nil
-    let maxOffset = swarm.clockOffsetMilliseconds
+    let maxOffset = ClockBounds.jumpMilliseconds
     for round in 0..<rounds {
       trial.boot(crashedNodes)
       crashedNodes = []

@@ -125,12 +125,6 @@ extension StoreClients {
   /// Lets an outage pass that may outlast what a store keeps only for some time, or only up to some number.
   func waitDuringExtremeOutage(usualMilliseconds usual: Int) throws {
     let swarm = Swarm(trial)
-    if swarm.shapeHas("clocks-jump-ahead", oneIn: 4) {
-      let offset = Swarm.maxClockOffsetMilliseconds * 1_000
-      for node in trial.nodes {
-        trial.command(.setClock(node: node, driftPartsPerMillion: 0, wallOffsetMicroseconds: offset))
-      }
-    }
     for index in 0..<swarm.shape("deletions-during-outage", 0, in: 0...300) {
       writeBackgroundKey(nil, through: reachable[index % reachable.count], afterMicroseconds: index * 200)
     }

@@ -42,21 +42,11 @@ extension Swarm {
     return true
   }
 
-  /// Longer than the ten days for which Cassandra keeps a tombstone.
-  static let maxClockOffsetDays: Int = 30
-  static let maxClockOffsetMilliseconds: Int = maxClockOffsetDays * 24 * 3_600_000
-
-  /// How far a wall clock may be off in this run.
-  var clockOffsetMilliseconds: Int {
-    let usual = ClockBounds.jumpMilliseconds
-    return shape("clock-offset", usual, in: usual...Self.maxClockOffsetMilliseconds)
-  }
-
   /// A nemesis for all nodes. If that is allowed, their wall clocks disagree and jump in some runs.
   func storeNemesis(allowsWrongClocks: Bool) -> Nemesis {
     let nemesis = Nemesis(self, FaultTargets(allOf: trial))
     guard allowsWrongClocks, shapeHas("wrong-clocks") else { return nemesis }
-    let limit = clockOffsetMilliseconds * 1_000 / 2
+    let limit = ClockBounds.jumpMilliseconds * 1_000 / 2
     let jump: Nemesis.Fault = { [trial] node in
       let offset = trial.choices.next(in: -limit...limit)
       trial.command(.setClock(node: node, driftPartsPerMillion: 0, wallOffsetMicroseconds: offset))
