@@ -102,10 +102,11 @@ extension Stage {
 
   // MARK: Pre-vote
 
+  // Pre-vote needs no transfer or membership change, so its scenarios have the workload of 1C.
   private static let preVote = Scenario(
     "1F.prevote", "an isolated node rejoins without disrupting the leader", points: 2,
     bound: "the term does not increase", seeds: 80, program: "elastic", clusterSizes: [3, 5], recovers: false,
-    workload: { RaftCluster($0, in: .administration) },
+    workload: { RaftCluster($0, in: .persistence) },
     script: { trial, cluster in
       if trial.nodeCount == 3, cluster.plays("older-term") {
         return try cluster.electLongerLogFromOlderTerm()
@@ -145,7 +146,7 @@ extension Stage {
   private static let oneWay = Scenario(
     "1F.oneway", "a node that misses heartbeats does not disrupt the leader", points: 1,
     bound: "the term does not increase", seeds: 32, program: "elastic", clusterSizes: [3, 5], recovers: false,
-    workload: { RaftCluster($0, in: .administration) },
+    workload: { RaftCluster($0, in: .persistence) },
     script: { trial, cluster in
       let leader = try cluster.awaitLeader()
       try cluster.agree(on: 2)

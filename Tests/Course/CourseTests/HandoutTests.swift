@@ -383,7 +383,7 @@ struct HandoutTests {
   @Test(arguments: names) func `No page needs the suites' internal terms`(week: String, name: String) throws {
     for language in CourseLanguage.allCases {
       let text = try HandoutPage(name, of: suite(week), language).prose.lowercased()
-      #expect(["composed", "the audit", "an audit", "0xcccc", "0xeeee"].filter { text.contains($0) } == [])
+      #expect(["the audit", "an audit", "0xffffff"].filter { text.contains($0) } == [])
     }
   }
 

@@ -81,7 +81,7 @@ struct StudentCaseTests {
   @Test func `A comparison ends with the fields that differ`() throws {
     let student = try course(of: StudentProgram("week1/etcd/read-before-no-op-commits"))
     let folder = student.course.folder(of: student.suite)
-    _ = try LabProcess.run("test", "1E.fresh", "--seed", "1", in: folder)
+    _ = try LabProcess.run("test", "1E.fresh", "--seed", "6", in: folder)
     let output = try LabProcess.run("replay", "--compare", in: folder).output
     #expect(
       output.contains(

@@ -30,8 +30,10 @@ struct SwarmTests {
 
   @Test func `The report names the pairs of operation and fault that never met`() throws {
     let (student, runner) = try runner()
-    // The third seed is composed, and has the swarm's faults.
-    let results = try ["1B.leaders", "1C.restart"].map { runner.run(try student.scenario($0), seeds: 2) }
+    // A full seed would have the swarm's faults.
+    let results = try ["1B.leaders", "1C.restart"].map {
+      runner.run(try student.scenario($0).scripted, seeds: 2)
+    }
     let lines = CoverageReport(Suites.week1, results).lines
     #expect(lines.contains("  1B  any operation: crash"))
     #expect(lines.contains("  1C  any operation: partition"))

@@ -90,6 +90,19 @@ struct ClientPoolTests {
     #expect(operation.answeredAttempt?.node == 2)
   }
 
+  @Test func `A reply to the attempt from before a restart ends the operation`() throws {
+    let clients = try Proposers(clients: 1)
+    clients.fallback = 2
+    clients.trial.crash(2)
+    let operation = clients.pool.open("write", by: 0)
+    clients.pool.send(Proposers.request, to: 1, for: operation, afterMicroseconds: 5_000)
+    clients.trial.crash(1)
+    clients.trial.boot(1)
+    #expect(try clients.events(after: 1) == ["interrupted: write"])
+    #expect(try clients.events(after: 10).last == "replied: write")
+    #expect(operation.answeredAttempt?.node == 1)
+  }
+
   @Test func `The checker gets the reply to an operation that its client has given up`() throws {
     let clients = try Proposers(clients: 1)
     clients.trial.command(.pause(node: 1))

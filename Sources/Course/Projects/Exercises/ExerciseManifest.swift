@@ -48,7 +48,7 @@ struct ExerciseManifest: Codable, Sendable {
     let checks: [Int]
     let historyModel: String?
     let mergesRetries: Bool
-    /// The length of the long outage in its extended seeds; nil if the author has not chosen one.
+    /// The length of the long outage in some of its seeds; nil if the author has not chosen one.
     let outageSeconds: Int?
     /// True if rounds follow only a script that hands over.
     let skipsRounds: Bool?

@@ -15,7 +15,7 @@ extension Suite {
           "\(name).\(plan.name)",
           plan.faultList,
           points: 0, seeds: plan.seeds, program: ProjectManifest.program, clusterSizes: plan.nodes,
-          faultRounds: plan.rounds, workload: { ProjectRun($0, plan, of: definition) })
+          fullSeeds: nil, faultRounds: plan.rounds, workload: { ProjectRun($0, plan, of: definition) })
         scenario.isSelfChecked = true
         return scenario
       }

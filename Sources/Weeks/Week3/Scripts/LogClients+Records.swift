@@ -5,7 +5,7 @@ import Workloads
 /// Records and partitions that a careless format on disk or in a message does not preserve.
 extension LogClients {
   private static let unusualTexts: [String] = [
-    "a,b;c", "x=1|y:2/z", " two  words ", "line 1\nline 2\t\n", #"{"name": 'O\Neil'}"#, "007", "고객 é 😀", "",
+    "a,b;c", "x=1|y:2/z", " 1  2 ", "1\n2\t\n", #"{"name": 'O\Neil'}"#, "007", "고객 é 😀", "",
   ]
 
   /// Appends keys and values with separators, quotes and extreme sizes, and reads them back after a restart.

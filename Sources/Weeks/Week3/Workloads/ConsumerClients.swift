@@ -147,7 +147,7 @@ final class ConsumerClients: Workload {
     guard count > 0 else { return }
     let old = feed.appended.prefix(20)
     // The pace lets a service with one transfer in flight follow.
-    for number in 0..<count where trial.takesRequest(about: ["newer orders"]) {
+    for number in 0..<count where trial.takesRequest(about: ["newer-orders"]) {
       let order = PlacedOrder(
         id: "o\(checker.orders.count + 1)", user: users[0], key: "",
         order: Order(item: items[0], quantity: 1),

@@ -123,7 +123,7 @@ final class OrderClients: ClientWorkload {
       try settle()
     }
     // One user places them all, at a pace that a relay with one event in flight can follow.
-    for number in 0..<count where trial.takesRequest(about: ["newer orders"]) {
+    for number in 0..<count where trial.takesRequest(about: ["newer-orders"]) {
       place(Order(item: items[0], quantity: 1), user: users[0], key: "n\(number)", by: nil)
       guard number % 10 == 9 else { continue }
       try trial.pass(milliseconds: 250)
