@@ -15,24 +15,24 @@ extension Stage {
     "2B.owner", "every key has one owner as nodes join and leave", points: 1,
     bound: "the owner is first in the key's preference list", program: "placement", clusterSizes: [1],
     fullSeeds: FullSeeds(handsOver: false), recovers: false,
-    workload: { PlacementRun($0, keys: 50) }
-  ) { trial, run in
-    _ = (try run.owners(), try run.lists(1))
-    var servers = run.servers(8)
-    try run.add(servers[0])
-    // Removing a node that is not present must change nothing.
-    if Swarm(trial).shapeHas("absent-node") { try run.remove(servers[1]) }
-    for _ in 0..<6 {
-      servers = trial.choices.shuffled(servers)
-      let isThere = run.members().contains(servers[0])
-      if isThere, run.members().count > 1 { try run.remove(servers[0]) } else { try run.add(servers[0]) }
+    workload: { PlacementRun($0, keys: 50) },
+    script: { trial, run in
+      _ = (try run.owners(), try run.lists(1))
+      var servers = run.servers(8)
+      try run.add(servers[0])
+      // Removing a node that is not present must change nothing.
+      if Swarm(trial).shapeHas("absent-node") { try run.remove(servers[1]) }
+      for _ in 0..<6 {
+        servers = trial.choices.shuffled(servers)
+        let isThere = run.members().contains(servers[0])
+        if isThere, run.members().count > 1 { try run.remove(servers[0]) } else { try run.add(servers[0]) }
+        try run.requireOwnerFirst()
+      }
+      for server in run.members() { try run.remove(server) }
+      _ = (try run.owners(), try run.lists(1))
+      try run.add(Array(servers.prefix(2)))
       try run.requireOwnerFirst()
-    }
-    for server in run.members() { try run.remove(server) }
-    _ = (try run.owners(), try run.lists(1))
-    try run.add(Array(servers.prefix(2)))
-    try run.requireOwnerFirst()
-  }
+    })
 
   // MARK: Balance
 
@@ -112,21 +112,21 @@ extension Stage {
     "2B.leave", "when a node leaves, only its keys move", points: 2,
     bound: "adding the node back restores the same placement", seeds: 32, program: "placement",
     clusterSizes: [1], fullSeeds: FullSeeds(handsOver: false), recovers: false,
-    workload: { PlacementRun($0, keys: 300) }
-  ) { trial, run in
-    let servers = run.servers(Swarm(trial).shape("nodes", trial.choices.next(in: 5...9), in: 5...30))
-    try run.add(servers)
-    let whole = try run.lists(3)
-    var before = whole
-    for server in servers.prefix(2) {
-      try run.remove(server)
-      let after = try run.lists(3)
-      try run.checker.requireMinimalMovement(from: before, to: after, removing: server)
-      before = after
-    }
-    try run.add(Array(servers.prefix(2)))
-    try run.checker.requireRestored(run.lists(3), to: whole, rejoining: Array(servers.prefix(2)))
-  }
+    workload: { PlacementRun($0, keys: 300) },
+    script: { trial, run in
+      let servers = run.servers(Swarm(trial).shape("nodes", trial.choices.next(in: 5...9), in: 5...30))
+      try run.add(servers)
+      let whole = try run.lists(3)
+      var before = whole
+      for server in servers.prefix(2) {
+        try run.remove(server)
+        let after = try run.lists(3)
+        try run.checker.requireMinimalMovement(from: before, to: after, removing: server)
+        before = after
+      }
+      try run.add(Array(servers.prefix(2)))
+      try run.checker.requireRestored(run.lists(3), to: whole, rejoining: Array(servers.prefix(2)))
+    })
 
   // MARK: Replicas
 
@@ -135,18 +135,18 @@ extension Stage {
     bound: "the requested number of nodes, or all if there are fewer",
     seeds: 48, program: "placement", clusterSizes: [1], fullSeeds: FullSeeds(handsOver: false),
     recovers: false,
-    workload: { PlacementRun($0, keys: 50) }
-  ) { trial, run in
-    let servers = run.servers(Swarm(trial).shape("nodes", 6, in: 2...20))
-    for (number, server) in servers.enumerated() {
-      try run.add([server])
-      let count = trial.choices.next(in: 1...servers.count - 1)
-      let lists = try run.lists(count)
-      // A longer list goes on where a shorter one ends.
-      let longer = try run.lists(count + 2)
-      try run.checker.requirePrefixes(lists, of: longer, count: count, ringSize: number + 1)
-    }
-  }
+    workload: { PlacementRun($0, keys: 50) },
+    script: { trial, run in
+      let servers = run.servers(Swarm(trial).shape("nodes", 6, in: 2...20))
+      for (number, server) in servers.enumerated() {
+        try run.add([server])
+        let count = trial.choices.next(in: 1...servers.count - 1)
+        let lists = try run.lists(count)
+        // A longer list goes on where a shorter one ends.
+        let longer = try run.lists(count + 2)
+        try run.checker.requirePrefixes(lists, of: longer, count: count, ringSize: number + 1)
+      }
+    })
 
   // MARK: The same everywhere
 
@@ -155,19 +155,19 @@ extension Stage {
     bound: "all preference lists are identical",
     seeds: 32, program: "placement", clusterSizes: [2], fullSeeds: FullSeeds(handsOver: false),
     recovers: false,
-    workload: { PlacementRun($0, keys: 150) }
-  ) { _, run in
-    try run.buildAlike(run.servers(5))
-  }
+    workload: { PlacementRun($0, keys: 150) },
+    script: { _, run in
+      try run.buildAlike(run.servers(5))
+    })
 
   private static let processes = Scenario(
     "2B.processes", "every process computes the same placement", points: 1,
     bound: "all preference lists are identical", seeds: 32, program: "placement",
     clusterSizes: [2, 3], isScattered: true, fullSeeds: FullSeeds(handsOver: false), recovers: false,
-    workload: { PlacementRun($0, keys: 150) }
-  ) { _, run in
-    try run.buildAlike(run.servers(5))
-  }
+    workload: { PlacementRun($0, keys: 150) },
+    script: { _, run in
+      try run.buildAlike(run.servers(5))
+    })
 
   private static let collisions = Scenario(
     "2B.collisions", "virtual nodes collide under a small hash range", points: 1,

@@ -16,79 +16,79 @@ extension Stage {
     clusterSizes: [3, 5, 7], fullSeeds: FullSeeds(handsOver: false, clusterSizes: [3, 4, 7]), recovers: false,
     workload: {
       StoreClients($0, topics: [.partitioning, .concurrentRequests, .unusualKeys, .unusualValues])
-    }
-  ) { trial, clients in
-    try clients.requireOnePlacement()
-    for round in 0..<6 {
-      let key = round % 3
-      for node in trial.choices.shuffled(Array(trial.nodes)).prefix(3) {
-        let client = trial.choices.next(in: 0...3)
-        try clients.requireRead(key, by: client, through: node)
-        try clients.requireWrite(
-          key, by: client, through: trial.choices.next(in: trial.nodes))
+    },
+    script: { trial, clients in
+      try clients.requireOnePlacement()
+      for round in 0..<6 {
+        let key = round % 3
+        for node in trial.choices.shuffled(Array(trial.nodes)).prefix(3) {
+          let client = trial.choices.next(in: 0...3)
+          try clients.requireRead(key, by: client, through: node)
+          try clients.requireWrite(
+            key, by: client, through: trial.choices.next(in: trial.nodes))
+        }
       }
-    }
-    try clients.close()
-    let count = Swarm(trial).shape("many-keys", 0, in: 0...300)
-    if count > 0 { clients.manyKeys = try ManyKeys.requireUnusualKeysAfterRestart(trial, count: count) }
-  }
+      try clients.close()
+      let count = Swarm(trial).shape("many-keys", 0, in: 0...300)
+      if count > 0 { clients.manyKeys = try ManyKeys.requireUnusualKeysAfterRestart(trial, count: count) }
+    })
 
   private static let lag = Scenario(
     "2C.lag", "requests do not wait for a replica that lags by seconds", points: 3,
     bound: "each request succeeds within \(StoreBounds.successMilliseconds) ms", seeds: 16, program: "store",
     clusterSizes: [3, 5], recovers: false,
-    workload: { StoreClients($0, StoreBehaviour(keys: 2, quorums: [(2, 2), (1, 1)])) }
-  ) { trial, clients in
-    for _ in 0..<3 {
-      let slow = trial.choices.next(in: trial.nodes)
-      trial.slow(slow)
-      let others = trial.nodes.filter { $0 != slow }
-      for key in [0, 1, 0, 1] {
-        let reached = clients.replicas - 1
-        let (reader, writer) = (trial.choices.next(in: 0...3), trial.choices.next(in: 0...3))
-        let node = others[trial.choices.next(in: 0...(others.count - 1))]
-        try clients.requireRead(key, by: writer, through: node, nodes: reached)
-        try clients.requireWrite(key, by: writer, through: node, nodes: reached)
-        try clients.requireRead(
-          key, by: reader, through: others[trial.choices.next(in: 0...(others.count - 1))], nodes: reached)
+    workload: { StoreClients($0, StoreBehaviour(keys: 2, quorums: [(2, 2), (1, 1)])) },
+    script: { trial, clients in
+      for _ in 0..<3 {
+        let slow = trial.choices.next(in: trial.nodes)
+        trial.slow(slow)
+        let others = trial.nodes.filter { $0 != slow }
+        for key in [0, 1, 0, 1] {
+          let reached = clients.replicas - 1
+          let (reader, writer) = (trial.choices.next(in: 0...3), trial.choices.next(in: 0...3))
+          let node = others[trial.choices.next(in: 0...(others.count - 1))]
+          try clients.requireRead(key, by: writer, through: node, nodes: reached)
+          try clients.requireWrite(key, by: writer, through: node, nodes: reached)
+          try clients.requireRead(
+            key, by: reader, through: others[trial.choices.next(in: 0...(others.count - 1))], nodes: reached)
+        }
+        trial.setAllLinks(LinkProfile())
       }
-      trial.setAllLinks(LinkProfile())
-    }
-    try clients.close()
-  }
+      try clients.close()
+    })
 
   private static let quorum = Scenario(
     "2C.quorum", "each request sets its own R or W, counted in replicas", points: 4,
     bound: "no request succeeds with too few replicas", seeds: 48, program: "store", clusterSizes: [2, 3, 5],
     fullSeeds: FullSeeds(clusterSizes: [2, 3, 4, 6]), recovers: false,
-    workload: { StoreClients($0, StoreBehaviour(keys: 2), topics: [.partitioning]) }
-  ) { trial, clients in
-    if trial.nodeCount > 2, Swarm(trial).choosesScript("timeout-under-load", oneIn: 4) {
-      return try clients.requireTimeoutUnderLoad()
-    }
-    for round in 0..<4 {
-      let key = round % 2
-      let holders = try clients.locate(clients.name(of: key), askingNode: 1)
-      let reached = trial.choices.next(in: 1...(holders.count - 1))
-      let others = trial.choices.shuffled(holders).suffix(holders.count - reached)
-      trial.isolate(Array(others))
-      let inside = trial.nodes.filter { !others.contains($0) }
-      for count in trial.choices.shuffled(Array(1...holders.count)) {
-        let node = inside[trial.choices.next(in: 0...(inside.count - 1))]
-        let client = trial.choices.next(in: 0...3)
-        if count <= reached {
-          try clients.requireRead(key, by: client, through: node, quorum: count, nodes: reached)
-          try clients.requireWrite(key, by: client, through: node, quorum: count, nodes: reached)
-        } else {
-          try clients.forbidRead(key, by: client, through: node, quorum: count, nodes: reached)
-          try clients.forbidWrite(key, by: client, through: node, quorum: count, nodes: reached)
-        }
+    workload: { StoreClients($0, StoreBehaviour(keys: 2), topics: [.partitioning]) },
+    script: { trial, clients in
+      if trial.nodeCount > 2, Swarm(trial).choosesScript("timeout-under-load", oneIn: 4) {
+        return try clients.requireTimeoutUnderLoad()
       }
-      trial.heal()
-      try trial.advance(milliseconds: trial.choices.next(in: 0...2_000))
-    }
-    try clients.close()
-  }
+      for round in 0..<4 {
+        let key = round % 2
+        let holders = try clients.locate(clients.name(of: key), askingNode: 1)
+        let reached = trial.choices.next(in: 1...(holders.count - 1))
+        let others = trial.choices.shuffled(holders).suffix(holders.count - reached)
+        trial.isolate(Array(others))
+        let inside = trial.nodes.filter { !others.contains($0) }
+        for count in trial.choices.shuffled(Array(1...holders.count)) {
+          let node = inside[trial.choices.next(in: 0...(inside.count - 1))]
+          let client = trial.choices.next(in: 0...3)
+          if count <= reached {
+            try clients.requireRead(key, by: client, through: node, quorum: count, nodes: reached)
+            try clients.requireWrite(key, by: client, through: node, quorum: count, nodes: reached)
+          } else {
+            try clients.forbidRead(key, by: client, through: node, quorum: count, nodes: reached)
+            try clients.forbidWrite(key, by: client, through: node, quorum: count, nodes: reached)
+          }
+        }
+        trial.heal()
+        try trial.advance(milliseconds: trial.choices.next(in: 0...2_000))
+      }
+      try clients.close()
+    })
 
   private static let overlap = Scenario(
     "2C.overlap", "R + W > N: reads see the latest write despite loss and delay", points: 3,
@@ -204,33 +204,33 @@ extension Stage {
     "2C.partition", "in a partition, only the side with a quorum serves requests", points: 3,
     bound: "each request succeeds within \(StoreBounds.successMilliseconds) ms", seeds: 32, program: "store",
     clusterSizes: [3, 5], recovers: false,
-    workload: { StoreClients($0, StoreBehaviour(keys: 2), topics: [.partitioning]) }
-  ) { trial, clients in
-    for _ in 0..<3 {
-      try clients.work(milliseconds: 300)
-      try clients.settle()
-      let shuffled = trial.choices.shuffled(Array(trial.nodes))
-      let cut = trial.choices.next(in: 1...(trial.nodeCount - 1))
-      let sides = [Array(shuffled[..<cut]), Array(shuffled[cut...])]
-      trial.partition(sides)
-      for key in 0...1 {
-        let holders = try clients.locate(clients.name(of: key), askingNode: 1)
-        for side in sides {
-          let reached = holders.count { side.contains($0) }
-          let node = side[trial.choices.next(in: 0...(side.count - 1))]
-          let client = trial.choices.next(in: 0...3)
-          if reached >= 2 {
-            try clients.requireRead(key, by: client, through: node, nodes: reached)
-            try clients.requireWrite(key, by: client, through: node, nodes: reached)
-          } else {
-            try clients.forbidWrite(key, by: client, through: node, quorum: 2, nodes: reached)
+    workload: { StoreClients($0, StoreBehaviour(keys: 2), topics: [.partitioning]) },
+    script: { trial, clients in
+      for _ in 0..<3 {
+        try clients.work(milliseconds: 300)
+        try clients.settle()
+        let shuffled = trial.choices.shuffled(Array(trial.nodes))
+        let cut = trial.choices.next(in: 1...(trial.nodeCount - 1))
+        let sides = [Array(shuffled[..<cut]), Array(shuffled[cut...])]
+        trial.partition(sides)
+        for key in 0...1 {
+          let holders = try clients.locate(clients.name(of: key), askingNode: 1)
+          for side in sides {
+            let reached = holders.count { side.contains($0) }
+            let node = side[trial.choices.next(in: 0...(side.count - 1))]
+            let client = trial.choices.next(in: 0...3)
+            if reached >= 2 {
+              try clients.requireRead(key, by: client, through: node, nodes: reached)
+              try clients.requireWrite(key, by: client, through: node, nodes: reached)
+            } else {
+              try clients.forbidWrite(key, by: client, through: node, quorum: 2, nodes: reached)
+            }
           }
         }
+        trial.heal()
       }
-      trial.heal()
-    }
-    try trial.always { try clients.close() }
-  }
+      try trial.always { try clients.close() }
+    })
 
   private static let chaos = Scenario(
     "2C.chaos", "all faults combined", points: 3, program: "store", clusterSizes: [3, 5],

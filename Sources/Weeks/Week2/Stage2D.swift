@@ -39,19 +39,19 @@ extension Stage {
     "2D.coordinator", "concurrent writes through the same coordinator", points: 2,
     bound: "a read returns all siblings and nothing else",
     seeds: 16, program: "store", clusterSizes: [3], recovers: false,
-    workload: { StoreClients($0, StoreBehaviour(keys: 1, concurrency: .siblings), topics: [.unusualValues]) }
-  ) { trial, clients in
-    let node = trial.choices.element(of: Array(trial.nodes))
-    for _ in 0..<Swarm(trial).shape("operations", 24, in: 1...600) {
-      let client = trial.choices.next(in: 0...3)
-      if trial.choices.chance(partsPerMillion: 450_000) {
-        try clients.requireWrite(0, by: client, through: node)
-      } else {
-        try clients.requireRead(0, by: client, through: node)
+    workload: { StoreClients($0, StoreBehaviour(keys: 1, concurrency: .siblings), topics: [.unusualValues]) },
+    script: { trial, clients in
+      let node = trial.choices.element(of: Array(trial.nodes))
+      for _ in 0..<Swarm(trial).shape("operations", 24, in: 1...600) {
+        let client = trial.choices.next(in: 0...3)
+        if trial.choices.chance(partsPerMillion: 450_000) {
+          try clients.requireWrite(0, by: client, through: node)
+        } else {
+          try clients.requireRead(0, by: client, through: node)
+        }
       }
-    }
-    try clients.close()
-  }
+      try clients.close()
+    })
 
   private static let merge = Scenario(
     "2D.merge", "siblings with crashes and message loss", points: 4, program: "store",

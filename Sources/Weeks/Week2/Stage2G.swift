@@ -15,21 +15,21 @@ extension Stage {
     "2G.fast", "R = 1 and W = 1 while two of three replicas lag by seconds", points: 3,
     bound: "each request succeeds within \(StoreBounds.successMilliseconds) ms", seeds: 16, program: "store",
     clusterSizes: [3, 5], recovers: false,
-    workload: { StoreClients($0, StoreBehaviour(keys: 2, quorums: [(1, 1)])) }
-  ) { trial, clients in
-    for round in 0..<4 {
-      let key = round % 2
-      let holders = trial.choices.shuffled(try clients.locate(clients.name(of: key), askingNode: 1))
-      for slow in holders.prefix(2) { trial.slow(slow) }
-      let others = trial.nodes.filter { !holders.prefix(2).contains($0) }
-      for client in 0...1 {
-        try clients.requireRead(key, by: client, through: trial.choices.element(of: others), nodes: 1)
-        try clients.requireWrite(key, by: client, through: trial.choices.element(of: others), nodes: 1)
+    workload: { StoreClients($0, StoreBehaviour(keys: 2, quorums: [(1, 1)])) },
+    script: { trial, clients in
+      for round in 0..<4 {
+        let key = round % 2
+        let holders = trial.choices.shuffled(try clients.locate(clients.name(of: key), askingNode: 1))
+        for slow in holders.prefix(2) { trial.slow(slow) }
+        let others = trial.nodes.filter { !holders.prefix(2).contains($0) }
+        for client in 0...1 {
+          try clients.requireRead(key, by: client, through: trial.choices.element(of: others), nodes: 1)
+          try clients.requireWrite(key, by: client, through: trial.choices.element(of: others), nodes: 1)
+        }
+        trial.setAllLinks(LinkProfile())
       }
-      trial.setAllLinks(LinkProfile())
-    }
-    try clients.close()
-  }
+      try clients.close()
+    })
 
   private static let linearizable = Scenario(
     "2G.linearizable", "linearizable gets and puts under faults",

@@ -11,6 +11,17 @@ struct RaftStepRuleTests {
     try run.expect("keeps its vote", at: 1, if: isWrong)
   }
 
+  @Test func `An exception is explained by a step that harms safety, but not by one that delays progress`()
+    throws
+  {
+    var run = StepScript("raft")
+    run.report(1, term: 1, vote: 2)
+    run.report(1, term: 1)
+    run.report(2, .candidate, term: 1)
+    let steps = try run.brokenSteps().sorted { $0.event < $1.event }
+    #expect(steps.map { $0.concerns(requirement: nil, kind: nil, subjects: []) } == [true, false])
+  }
+
   @Test(arguments: [true, false]) func `A vote is carried into a new term`(isWrong: Bool) throws {
     var run = StepScript("raft")
     run.report(1, term: 1, vote: 3)

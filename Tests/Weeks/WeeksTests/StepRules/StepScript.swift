@@ -51,13 +51,17 @@ struct StepScript {
   func expect(
     _ rule: String, at step: Int, if isWrong: Bool, sourceLocation: SourceLocation = #_sourceLocation
   ) throws {
-    let scenario = try #require(
-      Suites.all.flatMap(\.stages).flatMap(\.scenarios).first { $0.program == program })
-    let broken = scenario.descriptions.brokenSteps(
-      in: RunSteps(steps, program: program, nodeCount: nodeCount, requestBodies: requests))
+    let broken = try brokenSteps()
     let rules = broken.map(\.rule.english)
     #expect(
       broken.map(\.event) == (isWrong ? [step] : []) && rules.allSatisfy { $0.contains(rule) }, "\(rules)",
       sourceLocation: sourceLocation)
+  }
+
+  func brokenSteps() throws -> [BrokenStep] {
+    let scenario = try #require(
+      Suites.all.flatMap(\.stages).flatMap(\.scenarios).first { $0.program == program })
+    return scenario.descriptions.brokenSteps(
+      in: RunSteps(steps, program: program, nodeCount: nodeCount, requestBodies: requests))
   }
 }
