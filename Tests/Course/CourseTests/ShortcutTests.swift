@@ -41,6 +41,12 @@ struct ShortcutTests {
     #expect(try limits(header) == ["1A=6", "1B=0"])
   }
 
+  @Test func `A misspelled bound is refused, and a sentence is not taken for one`() throws {
+    let error = try #require(throws: UsageError.self) { try limits("Keeps at leest: 1A 6") }
+    #expect(error.text.english.contains("lazy.patch:1: a limit begins with"))
+    #expect(try limits("Keeps at most 100 sessions.") == [])
+  }
+
   @Test func `A stage can have both limits`() throws {
     #expect(try limits("Keeps at most: 1A 6\nKeeps at least: 1A 6, 1B 20") == ["1A=6", "1A>=6", "1B>=20"])
   }

@@ -53,10 +53,12 @@ package struct Shortcut: Sendable {
     var limits: [Limit] = []
     for (number, untrimmed) in try UnifiedPatch(file: patch).header.enumerated() {
       let line = untrimmed.trimmingCharacters(in: .whitespaces)
-      guard let bound = Bound.allCases.first(where: { line.lowercased().hasPrefix($0.rawValue.lowercased()) })
-      else { continue }
+      guard let label = line.prefixMatch(of: /keeps at \w+:/.ignoresCase())?.output else { continue }
       func error(_ problem: String) -> UsageError {
         UsageError(Text(verbatim: "\(patch.path.pathFromCurrentFolder):\(number + 1): \(problem)"))
+      }
+      guard let bound = Bound.allCases.first(where: { $0.rawValue.lowercased() == label.lowercased() }) else {
+        throw error("a limit begins with \"\(Bound.atMost.rawValue)\" or \"\(Bound.atLeast.rawValue)\"")
       }
       for part in line.dropFirst(bound.rawValue.count).split(separator: ",", omittingEmptySubsequences: false)
       {
