@@ -18,8 +18,9 @@ extension Stage {
     workload: { RaftCluster($0, in: .persistence) },
     script: { trial, cluster in
       for (round, count) in [1, trial.majority, trial.nodeCount, trial.nodeCount].enumerated() {
-        try cluster.awaitLeader()
-        try cluster.agree(on: 2)
+        // A payload must survive on the disks too.
+        cluster.propose(to: try cluster.awaitLeader(), payload: [0, 0x78, 0xff])
+        try cluster.agree(on: 1)
         let down = Array(trial.choices.shuffled(Array(trial.nodes)).prefix(count))
         for node in down { trial.crash(node) }
         let downtime = Swarm(trial, phase: round).shape(

@@ -31,7 +31,7 @@ extension Stage {
     fullSeeds: FullSeeds(handsOver: false), recovers: false
   ) { trial in
     let count = Swarm(trial).shape("clients", 8, in: 8...200)
-    // More keys keep the history checkable, and more patience keeps retries from overloading a slow design.
+    // More keys keep the history checkable, and a longer timeout keeps retries from overloading a slow design.
     let behaviour = ClientBehaviour(
       clients: count, keys: count * 3 / 8, patienceMilliseconds: 700 * count / 8,
       longestOperationMilliseconds: 6_000 * count / 8)
@@ -200,6 +200,10 @@ extension Stage {
       clients.turn(0, to: old)
       try clients.perform(.put("k0", "before \(round)"), by: 0)
       guard cluster.isLeader(old) else { continue }
+      // What the leader remembers of these requests must not confirm a later read.
+      let oldOperations: [KeyValueOperation] =
+        Swarm(trial).shapeHas("retries") ? [.get("k0"), .put("k1", "\(round)")] : []
+      let retries = oldOperations.map { clients.sendAndLoseReply($0, to: old) }
       // The old leader's clock is slow, and those of the others are fast.
       for node in trial.nodes {
         trial.command(
@@ -227,7 +231,7 @@ extension Stage {
         try clients.perform(.put("k0", "after \(round)"), by: 0)
         if cluster.isLeader(old) { trial.reachSituation() }
         clients.turn(1, to: old)
-        try clients.tryOnce(.get("k0"), by: 1, withinMilliseconds: 300)
+        try clients.tryOnce(.get("k0"), by: 1, withinMilliseconds: 300, followedBy: retries)
       }
       trial.heal()
       for node in trial.nodes {

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import dataclass, replace
-from typing import Any
+from typing import Any, TypeAlias
 
 from labkit import _errors
 from labkit._contract import FIELD_ERRORS, NODE, NODE_SET, check_entry, derive, status_fields
@@ -29,11 +29,17 @@ class _AppliedNothing:
 
 @dataclass(slots=True)
 class _AppliedCommand:
-    """The checkers need no payload."""
-
     index: int
     term: int
     id: UInt64
+
+
+@dataclass(slots=True)
+class _AppliedPayload:
+    index: int
+    term: int
+    id: UInt64
+    payload: bytes
 
 
 def _to_wire(output: Any) -> Any:
@@ -41,17 +47,21 @@ def _to_wire(output: Any) -> Any:
         return output
     if output.command is None:
         return _AppliedNothing(output.index, output.term)
+    if output.command.payload:
+        return _AppliedPayload(output.index, output.term, output.command.id, output.command.payload)
     return _AppliedCommand(output.index, output.term, output.command.id)
 
 
-def _from_wire(output: _AppliedNothing | _AppliedCommand | Restored) -> RaftOutput:
+def _from_wire(output: _WireOutput) -> RaftOutput:
     if isinstance(output, Restored):
         return output
+    if isinstance(output, _AppliedPayload):
+        return Applied(output.index, output.term, Command(output.id, output.payload))
     command = Command(output.id) if isinstance(output, _AppliedCommand) else None
     return Applied(output.index, output.term, command)
 
 
-_WireOutput = _AppliedNothing | _AppliedCommand | Restored
+_WireOutput: TypeAlias = _AppliedNothing | _AppliedCommand | Restored | _AppliedPayload
 tags(RaftRequest, 1)
 tags(RaftReply, 1)
 tags(_WireOutput, 1)

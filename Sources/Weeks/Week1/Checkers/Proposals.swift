@@ -13,6 +13,8 @@ struct Proposals {
   /// Whether `.accepted` must have the exact index and term.
   private let checksIndices: Bool
   private var proposed: Set<UInt64> = []
+  /// By command id. A service chooses the payloads of its clients' commands, so those are unknown.
+  private var payloads: [UInt64: [UInt8]] = [:]
   /// By request number.
   private var pending: [Int: Pending] = [:]
   /// The node that rejected each rejected command.
@@ -22,9 +24,10 @@ struct Proposals {
 
   init(checksIndices: Bool) { self.checksIndices = checksIndices }
 
-  mutating func add(_ command: UInt64, to node: Int, request: Int) {
-    proposed.insert(command)
-    pending[request] = Pending(command: command, node: node, stepDowns: stepDowns[node] ?? 0)
+  mutating func add(_ command: Command, to node: Int, request: Int) {
+    proposed.insert(command.id)
+    payloads[command.id] = command.payload
+    pending[request] = Pending(command: command.id, node: node, stepDowns: stepDowns[node] ?? 0)
   }
 
   /// Allows a command that a service's client has brought in.
@@ -48,9 +51,22 @@ struct Proposals {
       nodes: [NodeID(proposal.node)])
   }
 
-  func check(applied command: UInt64, at index: Int, term: Int, by node: Int) throws(Violation) {
-    guard proposed.contains(command) else { throw Violation(unproposed: command, appliedAt: index, by: node) }
-    if let accepted = acceptances[command], (accepted.index, accepted.term) != (index, term) {
+  func check(applied command: Command, at index: Int, term: Int, by node: Int) throws(Violation) {
+    guard proposed.contains(command.id) else {
+      throw Violation(unproposed: command.id, appliedAt: index, by: node)
+    }
+    if let payload = payloads[command.id], payload != command.payload {
+      let equalBytes = zip(payload, command.payload).prefix { $0 == $1 }.count
+      throw Violation(
+        .onlyProposedCommandsAreApplied.headed(
+          "A command keeps its payload", rule: "Every node must apply a command with its whole payload."),
+        seen: """
+          n\(node) applied the command at index \(index) with a payload of \(command.payload.count) bytes. \
+          It was proposed with \(payload.count) bytes, and the two differ from offset \(equalBytes).
+          """,
+        subjects: [Subject(.entry, index)], nodes: [NodeID(node)])
+    }
+    if let accepted = acceptances[command.id], (accepted.index, accepted.term) != (index, term) {
       throw Violation(
         .everyProposalGetsReply.headed(
           "The reply names the command's entry",
@@ -61,7 +77,7 @@ struct Proposals {
           """,
         subjects: [Subject(.entry, index)], nodes: [NodeID(accepted.node)])
     }
-    guard let rejecting = rejections[command] else { return }
+    guard let rejecting = rejections[command.id] else { return }
     throw Violation(
       .everyProposalGetsReply.headed(
         "A rejected proposal is never applied", rule: "A rejected command must not be appended."),

@@ -46,21 +46,6 @@ extension RaftChecker {
       """, about: [Subject(.entry, shared + 1)], at: [laggard, leader])
   }
 
-  /// Requires each follower to have been sent a random payload. `earlierBytes` is `Trial.bytesSent` before its proposal.
-  func requirePayload(ofBytes size: Int, from leader: Int, beyond earlierBytes: [Int]) throws {
-    for node in trial.nodes where node != leader {
-      let bytes = trial.bytesSent[node] - earlierBytes[node]
-      try require(
-        bytes >= size,
-        .onlyProposedCommandsAreApplied.headed(
-          "A command keeps its payload", rule: "Every node must apply a command with its whole payload."),
-        """
-        n\(node) applied a command that was proposed with \(size) random bytes, but it was sent only \(bytes) bytes \
-        since the proposal.
-        """, at: [leader, node])
-    }
-  }
-
   /// Waits until all nodes have applied a command.
   func requireLargeCommand(_ command: UInt64, bytes size: Int, at leader: Int) throws {
     let isApplied = try trial.advance(

@@ -140,7 +140,7 @@ final class RaftChecker: RunChecker, RaftStatuses {
           ledger.apply(command)
           ledgers.append(ledger)
         }
-        if let identity { try proposals.check(applied: identity, at: index, term: term, by: node) }
+        if let command { try proposals.check(applied: command, at: index, term: term, by: node) }
       case .restored(let index, let snapshot):
         try safety.restored(NodeID(node), index: index)
         if index > snapshotsAtBoot[node] {

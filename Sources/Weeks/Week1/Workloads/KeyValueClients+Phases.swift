@@ -20,8 +20,14 @@ extension KeyValueClients {
   }
 
   /// Lets one client make one attempt. It needs no reply, but one that comes must be true.
-  func tryOnce(_ operation: KeyValueOperation, by client: Int, withinMilliseconds limit: Int) throws {
+  ///
+  /// - Parameter retries: Older requests, which arrive again at the same node right after this one.
+  func tryOnce(
+    _ operation: KeyValueOperation, by client: Int, withinMilliseconds limit: Int,
+    followedBy retries: [Call] = []
+  ) throws {
     let call = open(operation, by: client)
+    for retry in retries { send(retry, to: call.attempts[0].node) }
     let end = trial.nowMilliseconds + limit
     while call.isOpen, call.details.latest != nil, trial.nowMilliseconds < end {
       try trial.idle(untilMilliseconds: end)

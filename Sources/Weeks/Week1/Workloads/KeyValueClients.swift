@@ -127,17 +127,18 @@ final class KeyValueClients: ClientWorkload {
   }
 
   /// Sends a request in a session of its own, whose client does not get the reply.
-  func sendAndLoseReply(_ operation: KeyValueOperation, to node: Int) -> KeyValueCall {
+  func sendAndLoseReply(_ operation: KeyValueOperation, to node: Int) -> Call {
     let request = KeyValueRequest(session: newSession(), sequence: 1, operation: operation)
     let call = pool.open(
       checker.record(request, at: trial.nowMicroseconds), by: nil, number: Int(request.session))
     send(call, to: node)
     pool.close(call)
-    return call.details
+    return call
   }
 
   /// Lets the client of such a request retry it until it has a result.
-  func retry(_ lost: KeyValueCall, at node: Int) throws {
+  func retry(_ call: Call, at node: Int) throws {
+    let lost = call.details
     clients.append(Client(session: lost.request.session, sequence: 1, node: node))
     let client = pool.addClient()
     attempt(pool.open(lost, by: client, number: Int(lost.request.session)), of: client)

@@ -7,15 +7,12 @@ import Workloads
 extension RaftCluster {
   private static let commandBytes: Int = 4_096
 
-  /// Requires a command's payload to reach every follower. An output has only the command's id, so this counts bytes.
+  /// Requires every node to apply a command with a random payload, which the checker compares.
   func requireWholePayload() throws {
     let size = Swarm(trial).shape("payload-bytes", Self.commandBytes, in: 1...100_000)
     let leader = try awaitLeader()
-    let earlierBytes = trial.bytesSent
-    trial.weighMessages()
     let command = propose(to: leader, payload: LargeValue(trial, size: size, named: "a large command").bytes)
     try checker.requireLargeCommand(command, bytes: size, at: leader)
-    try checker.requirePayload(ofBytes: size, from: leader, beyond: earlierBytes)
   }
 
   /// Requires the leader to stop sending a command once every follower has it.

@@ -79,7 +79,7 @@ final class RaftCluster: Workload, RaftStatuses {
   {
     let request = trial.send(
       RaftRequest.propose(command), to: node, afterMicroseconds: delay * 1_000, isStep: isStep)
-    checker.proposals.add(command.id, to: node, request: request.number)
+    checker.proposals.add(command, to: node, request: request.number)
     return request
   }
 

@@ -21,6 +21,10 @@ extension ContractSamples {
       [
         (RaftOutput.applied(index: 9_000, term: 2, command: nil), "Applied(9000, 2, None)"),
         (.applied(index: 1, term: 2, command: Command(id: 128)), "Applied(1, 2, Command(128))"),
+        (
+          .applied(index: 1, term: 2, command: Command(id: 5, payload: [97])),
+          "Applied(1, 2, Command(5, b'a'))"
+        ),
         (.restored(index: 3, snapshot: [97]), "Restored(3, b'a')"),
       ])
     samples.module = "keyvalue"

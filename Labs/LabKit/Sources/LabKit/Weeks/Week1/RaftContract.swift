@@ -86,14 +86,18 @@ public enum RaftReply: WireValue {
 /// What a Raft node announces.
 public enum RaftOutput: WireValue {
   /// The entry at `index` was applied to the state machine; `command` is nil for an entry that carries none.
-  ///
-  /// Whoever holds this node as a part sees the whole command; only its identity goes on to the judge.
   case applied(index: Int, term: Int, command: Command?)
   /// The state machine was replaced by the snapshot of what the entries up to `index` have led to (from stage 1D on).
   case restored(index: Int, snapshot: [UInt8])
 
   public func write(to writer: inout WireWriter) {
     switch self {
+    case .applied(let index, let term, let command?) where !command.payload.isEmpty:
+      writer.byte(4)
+      writer.integer(index)
+      writer.integer(term)
+      writer.unsigned(command.id)
+      writer.raw(command.payload)
     case .applied(let index, let term, let command):
       writer.byte(command == nil ? 1 : 2)
       writer.integer(index)
@@ -114,6 +118,10 @@ public enum RaftOutput: WireValue {
         index: try reader.integer(), term: try reader.integer(),
         command: tag == 1 ? nil : Command(id: try reader.unsigned()))
     case 3: self = .restored(index: try reader.integer(), snapshot: try reader.array())
+    case 4:
+      self = .applied(
+        index: try reader.integer(), term: try reader.integer(),
+        command: Command(id: try reader.unsigned(), payload: try reader.array()))
     default: throw .malformed(what: "an unknown output", offset: reader.offset)
     }
   }
