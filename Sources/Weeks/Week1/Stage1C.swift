@@ -54,6 +54,7 @@ extension Stage {
     workload: { RaftCluster($0, in: .persistence, startsNodes: false) },
     script: { trial, cluster in
       if cluster.plays("three-candidates") { return try cluster.requestVotesAcrossRestarts() }
+      if cluster.plays("two-majorities") { return try cluster.electOnBothSidesOfVoter() }
       // Delays of the length of a timeout: several candidates ask in one term.
       trial.setAllLinks(LinkProfile(delayMicroseconds: 1_000...120_000))
       let crashes = StatusCrashes(

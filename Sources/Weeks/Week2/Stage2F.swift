@@ -220,7 +220,10 @@ extension Stage {
     try clients.begin()
     let service = clients.viewService
     if clients.movesOneKey {
-      try clients.changeWithBlockedTransfer(service)
+      let removed = try clients.changeWithBlockedTransfer(service)
+      try clients.requireKnowledge(service)
+      // This node is certain to get the key.
+      try clients.addWithRestartsBeforeWrites(removed, service)
       try clients.requireKnowledge(service)
       return
     }
@@ -303,6 +306,8 @@ extension Stage {
     try store.write(0..<early, quorum: 3, through: writers)
     let traffic = try IdleTraffic(trial)
     let service = clients.viewService
+    // Anti-entropy then runs between nodes that have different views.
+    service.delayMilliseconds = 0...2_000
     let leaver = trial.choices.element(of: service.members)
     try clients.change(
       service, to: service.members + [trial.nodeCount],

@@ -72,6 +72,7 @@ extension Stage {
       for told in requests.compactMap(clients.checker.page) {
         for (part, sick) in zip(PagePart.allCases, sick) { sections.append((told.page[part], part, sick)) }
       }
+      if Swarm(trial).shapeHas("slow-recovery") { try trial.always { try recoverSlowly(clients) } }
       try trial.always { try closeBreakers(clients) }
     }
     try clients.checker.requireFailover(sections)
@@ -89,6 +90,17 @@ extension Stage {
       try clients.trial.advance(milliseconds: 100)
     }
     try clients.settle()
+  }
+
+  /// All instances answer, but so slowly that a gateway hedges. A probe's answer then often comes after its twin's.
+  private static func recoverSlowly(_ clients: GatewayClients) throws {
+    try clients.healInstances()
+    clients.setMood(of: GatewayClients.instances, InstanceMood(takesMilliseconds: 100...120))
+    try clients.trial.advance(milliseconds: GatewayBounds.restMilliseconds)
+    for user in 1...2 {
+      clients.ask(for: user)
+      try clients.settle()
+    }
   }
 
   /// One instance fails a burst of pages before its twin can answer any. That opens a breaker which both share.

@@ -18,14 +18,16 @@ final class StatusCrashes {
   private var watches: [Int] = []
   private var latest: (node: Int, microseconds: Int)?
 
+  /// - Parameter node: The only node that crashes. Nil for any.
   init(
-    _ trial: Trial, whenChanged fields: [RaftStatus.Field], partsPerMillion: Int,
+    _ trial: Trial, of node: Int? = nil, whenChanged fields: [RaftStatus.Field], partsPerMillion: Int,
     at moments: [Moment] = [.anywhere, .afterLastSend]
   ) {
     self.trial = trial
     watches = fields.map { field in
       let change = StatusCondition(field: field.rawValue, .changed)
-      return trial.watch(Watch(.statusChanged, where: [change], maximumHits: 100_000)) { [self] hit, _ in
+      return trial.watch(Watch(.statusChanged, on: node, where: [change], maximumHits: 100_000)) {
+        [self] hit, _ in
         // One handler may change several of the fields.
         let hasCrashed = latest?.node == hit.node && latest?.microseconds == self.trial.nowMicroseconds
         if !hasCrashed, self.trial.choices.chance(partsPerMillion: partsPerMillion) {

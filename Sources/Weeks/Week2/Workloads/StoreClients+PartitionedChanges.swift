@@ -104,7 +104,9 @@ extension StoreClients {
   }
 
   /// Removes a replica while the only nodes that have a write cannot reach the new owner, for up to a minute.
-  func changeWithBlockedTransfer(_ service: ViewService) throws {
+  ///
+  /// - Returns: The removed replica, which is down.
+  func changeWithBlockedTransfer(_ service: ViewService) throws -> Int {
     let holders = Array(try shuffledReplicas().prefix(quorums(of: 0).write))
     let others = service.members.filter { !holders.contains($0) }
     try read(0, through: holders[0])
@@ -129,6 +131,7 @@ extension StoreClients {
         trial.heal()
       })
     trial.crash(holders[0])
+    return holders[0]
   }
 
   /// Loses one of the two replicas that got a write after the key's transfer. The other must transfer the key again.
