@@ -59,7 +59,7 @@ extension Stage {
     script: @escaping @Sendable (CafeRun) throws -> Void
   ) -> Scenario {
     Scenario(
-      id, title, points: 1, seeds: 100, program: "cafe", clusterSizes: [1], spareNodes: 1,
+      id, title, points: 1, program: "cafe", clusterSizes: [1], spareNodes: 1,
       fullSeeds: hasFullSeeds ? FullSeeds(handsOver: false) : nil, faultRounds: faultRounds,
       workload: CafeRun.init, script: { try script($1) })
   }

@@ -49,7 +49,7 @@ extension Stage {
     })
 
   private static let votes = Scenario(
-    "1C.votes", "nodes crash right after granting a vote", points: 3, seeds: 96, program: "raft",
+    "1C.votes", "nodes crash right after granting a vote", points: 3, program: "raft",
     clusterSizes: [3], fullSeeds: FullSeeds(clusterSizes: [5]), recovers: false,
     workload: { RaftCluster($0, in: .persistence, startsNodes: false) },
     script: { trial, cluster in

@@ -164,7 +164,8 @@ extension Stage {
   // MARK: Members
 
   private static let members = Scenario(
-    "1F.members", "nodes join and leave, one at a time", points: 2, program: "elastic", clusterSizes: [3],
+    "1F.members", "nodes join and leave, one at a time", points: 2, seeds: 32, program: "elastic",
+    clusterSizes: [3],
     spareNodes: 2, recovers: false,
     workload: { RaftCluster($0, in: .administration, checking: [.membershipReplies]) },
     script: { trial, cluster in
@@ -241,7 +242,7 @@ extension Stage {
 
   private static let early = Scenario(
     "1F.early", "a membership change reaches a leader before its first commit", points: 2,
-    program: "elastic", clusterSizes: [3, 4, 5], spareNodes: 1, recovers: false,
+    seeds: 32, program: "elastic", clusterSizes: [3, 4, 5], spareNodes: 1, recovers: false,
     workload: { RaftCluster($0, in: .administration, checking: [.membershipChange]) }
   ) { trial, cluster in
     var members = cluster.firstMembers
@@ -278,7 +279,8 @@ extension Stage {
   .reaching("a leader gets a membership request before it has committed in its term")
 
   private static let rollback = Scenario(
-    "1F.rollback", "an uncommitted membership change is rolled back", points: 1, program: "elastic",
+    "1F.rollback", "an uncommitted membership change is rolled back", points: 1, seeds: 32,
+    program: "elastic",
     clusterSizes: [3, 5], spareNodes: 1, recovers: false,
     workload: { RaftCluster($0, in: .administration) }
   ) { trial, cluster in
@@ -310,7 +312,8 @@ extension Stage {
   .reaching("a leader without a majority appends a membership change")
 
   private static let snapshot = Scenario(
-    "1F.snapshot", "the membership is restored from a snapshot", points: 1, program: "elastic-replica",
+    "1F.snapshot", "the membership is restored from a snapshot", points: 1, seeds: 32,
+    program: "elastic-replica",
     clusterSizes: [3],
     spareNodes: 1, recovers: false,
     workload: { RaftCluster($0, in: .administration, replicatesLedger: true) },

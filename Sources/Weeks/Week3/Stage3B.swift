@@ -66,7 +66,7 @@ extension Stage {
   private static let between = Scenario(
     "3B.between", "the service crashes between any two effects", points: 4,
     bound: "all events published within \(OrderBounds.publishMilliseconds / 1_000) s of the last fault",
-    seeds: 96, program: "orders", clusterSizes: [1]
+    program: "orders", clusterSizes: [1]
   ) { trial in
     let clients = OrderClients(trial)
     trial.reachSituationAtCrashInHandler()

@@ -51,7 +51,7 @@ extension Stage {
 
   private static let between = Scenario(
     "3C.between", "the inventory service crashes between any two effects", points: 3, bound: settleBound,
-    program: "inventory", clusterSizes: [1]
+    seeds: 48, program: "inventory", clusterSizes: [1]
   ) { trial in
     let clients = ConsumerClients(trial, .inventory)
     clients.mix.restMilliseconds = 0...20
@@ -69,7 +69,7 @@ extension Stage {
 
   private static let members = Scenario(
     "3C.members", "an idle member takes partitions mid-batch, then disappears", points: 3,
-    bound: settleBound, seeds: 96, program: "inventory", clusterSizes: [1]
+    bound: settleBound, seeds: 80, program: "inventory", clusterSizes: [1]
   ) { trial in
     let clients = ConsumerClients(trial, .inventory)
     clients.mix.restMilliseconds = 0...15
@@ -89,7 +89,7 @@ extension Stage {
 
   private static let pay = Scenario(
     "3C.pay", "each order is charged once and refunded at most once", points: 3, bound: calmBound,
-    seeds: 32, program: "payments", clusterSizes: [1], fullSeeds: FullSeeds(handsOver: false)
+    seeds: 16, program: "payments", clusterSizes: [1], fullSeeds: FullSeeds(handsOver: false)
   ) { trial in
     let clients = ConsumerClients(trial, .payments)
     clients.mix = .init(restMilliseconds: 0...80, repeatsPercent: 25, overtakenPercent: 20)

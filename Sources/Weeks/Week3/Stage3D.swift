@@ -48,7 +48,8 @@ extension Stage {
   private static let slow = Scenario(
     "3D.slow", "a slow step finishes after its timeout", points: 4,
     bound:
-      "wait at least \(SagaBounds.patienceMilliseconds) ms for a step; \(decisionBound)", program: "saga",
+      "wait at least \(SagaBounds.patienceMilliseconds) ms for a step; \(decisionBound)", seeds: 48,
+    program: "saga",
     clusterSizes: [1]
   ) { trial in
     let clients = SagaClients(trial, isFaultFree: true)

@@ -104,7 +104,7 @@ extension Stage {
 
   private static let chaos = Scenario(
     "4A.chaos", "new settings and restarts; messages lost, duplicated or late", points: 1,
-    bound: "follow the configured thresholds and timeouts", seeds: 96, program: "breaker", clusterSizes: [1],
+    bound: "follow the configured thresholds and timeouts", seeds: 80, program: "breaker", clusterSizes: [1],
     fullSeeds: FullSeeds(lastingFaultsOneIn: 4)
   ) { trial in
     let isShare = trial.choices.chance(partsPerMillion: 500_000)

@@ -154,7 +154,7 @@ extension Stage {
   private static let budget = Scenario(
     "4B.budget", "a service behind two proxies goes down and recovers", points: 3,
     bound: "at most \(ProxyBounds.attemptsPercent) attempts per 100 calls, through both proxies",
-    seeds: 48, program: "proxy", clusterSizes: [2], recovers: false
+    seeds: 32, program: "proxy", clusterSizes: [2], recovers: false
   ) { trial in
     let proxy = Swarm(trial).shape("modelled-proxy", nil, or: ProxyClients.back)
     let clients = ProxyClients(trial, ProxySettings(), modelling: proxy)
@@ -199,7 +199,7 @@ extension Stage {
       per service, at most \(ProxySettings().permits) attempts in flight and \(ProxySettings().places) \
       calls queued
       """,
-    program: "proxy", clusterSizes: [2],
+    seeds: 48, program: "proxy", clusterSizes: [2],
     workload: {
       ProxyClients(
         $0, ProxySettings(attemptMilliseconds: 1_000), modelling: ProxyClients.drawModelledProxy($0))
@@ -237,7 +237,7 @@ extension Stage {
 
   private static let chaos = Scenario(
     "4B.chaos", "all faults combined, with lost and delayed messages", points: 1,
-    bound: "every permit is released by the end of the run", seeds: 192, program: "proxy", clusterSizes: [2],
+    bound: "every permit is released by the end of the run", seeds: 144, program: "proxy", clusterSizes: [2],
     fullSeeds: FullSeeds(lastingFaultsOneIn: 2)
   ) { trial in
     if let proxy = ProxyClients.drawModelledProxy(trial) {

@@ -131,7 +131,7 @@ extension Stage {
 
   private static let still = Scenario(
     "4F.still", "a paused or partitioned primary returns after failover", points: 2,
-    bound: failoverBound, seeds: 96, program: "supervisor", clusterSizes: [1], recovers: false,
+    bound: failoverBound, program: "supervisor", clusterSizes: [1], recovers: false,
     workload: { HealingClients($0) }
   ) { trial, clients in
     try clients.awaitPrimary()

@@ -32,19 +32,25 @@ struct MutantEvidence: Sendable {
     // Each of these seeds would take as long as the time limit.
     guard ![.hung, .exhausted].contains(first.outcome) else { return }
     let pool = runner.makePool()
-    // A scenario may have few seeds, or few with an outage. One is enough for a bug that every such seed finds.
-    let similar = (1..<Self.enoughFailures).map { first.scenario.seed($0, like: first.failingSeed ?? 0) }
-    var repeated = self
-    if similar.allSatisfy({ repeated.add(runner.runSeed(first.scenario, $0, pool)) }) {
-      self = repeated
-      return
-    }
+    addSimilarSeeds(to: first.failingSeed ?? 0, of: first.scenario, runner, pool)
     for scenario in scenarios.drop(while: { $0.id != first.scenario.id }) {
       let start = scenario.id == first.scenario.id ? first.seedsRun : 0
       for number in (0..<scenario.seeds).dropFirst(start) where failures < Self.enoughFailures {
-        _ = add(runner.runSeed(scenario, scenario.seed(number, base: runner.baseSeed), pool))
+        let seed = scenario.seed(number, base: runner.baseSeed)
+        if add(runner.runSeed(scenario, seed, pool)), failures < Self.enoughFailures {
+          addSimilarSeeds(to: seed, of: scenario, runner, pool)
+        }
       }
     }
+  }
+
+  /// A scenario may have only one seed with an outage or an extreme. That is enough for a bug that every such seed finds.
+  private mutating func addSimilarSeeds(
+    to seed: UInt64, of scenario: Scenario, _ runner: SuiteRunner, _ pool: ProcessPool
+  ) {
+    let similar = (1..<Self.enoughFailures).map { scenario.seed($0, like: seed) }
+    var repeated = self
+    if similar.allSatisfy({ repeated.add(runner.runSeed(scenario, $0, pool)) }) { self = repeated }
   }
 
   /// Returns whether the seed has failed.

@@ -34,6 +34,8 @@ extension LogClients {
     // The checks below are exact, so no delayed request may still arrive.
     try trial.pass(milliseconds: Self.quietMilliseconds)
     try joinUnansweredGroups()
+    // A delayed commit may have arrived since the offsets were read.
+    for group in knownGroups { try fetchOffsets(of: group, through: anyBroker) }
     if closingChecks.contains(.independentGroups), !knownGroups.isEmpty {
       try requireIndependentGroups()
       try restartAndReadBack()
