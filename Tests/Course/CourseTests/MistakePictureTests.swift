@@ -45,8 +45,12 @@ struct MistakePictureTests {
     for picture in try pictures(of: id) {
       let facts = picture.trace.picture.facts
       #expect(suite.stages.flatMap(\.scenarios).map(\.id).contains(facts.scenario), "\(picture.page)")
+      // A violation with a heading of its own states a narrower rule than its requirement.
+      let hasOwnHeading = !picture.trace.message.english.hasPrefix(facts.property.english)
       #expect(
-        suite.requirements.contains { $0.title == facts.property && $0.sentence == facts.rule },
+        suite.requirements.contains {
+          $0.title == facts.property && (hasOwnHeading || $0.sentence == facts.rule)
+        },
         "\(picture.page): \(facts.property.english)")
       #expect(picture.trace.picture.violation.event != nil, "\(picture.page)")
       #expect(picture.trace.picture.events.count <= 400)
