@@ -58,6 +58,16 @@ async function ask(node, action, key, value) {
     [elements.node.value, elements.key.value, elements.value.value] = ${JSON.stringify([String(node), key, value ?? ""])}; })()`);
   await click(`#request [value=${action}]`);
 }
+/// Sends a request until its answer matches. On a busy machine, an election can interrupt any request, so a client retries.
+async function askUntil(what, pattern, chooseNode, ...request) {
+  for (let attempt = 0; attempt < 5; attempt++) {
+    await ask(await chooseNode(), ...request);
+    await untilText(what, "#answer", /ms\)$|^No reply/);
+    if (pattern.test(await text("#answer"))) return;
+    await new Promise(done => setTimeout(done, 1000));
+  }
+  assert.fail(`${what}: ${await text("#answer")}`);
+}
 async function picture(name) {
   await new Promise(done => setTimeout(done, 600));  // nodes are on their way to their places
   if (folder) writeFileSync(join(folder, name + ".png"), await page.screenshot());
@@ -70,16 +80,16 @@ async function checkByMouse(width) {
   const box = await page.evaluate(`(({ x, y, height }) => [x + 4, y + height / 2])(document.getElementById("stage").getBoundingClientRect())`);
   await drag(`.node[data-node="${first}"] .disc`, box);
   await untilText("the leader is dragged away", "#remarks", /partition: /);
-  const second = await until("the others elect a leader",
+  const newLeader = () => until("the others elect a leader",
     `(node => node && node !== ${first} && node)(Number(document.querySelector("#nodes tr.leader")?.dataset.node))`);
+  const follower = () => newLeader().then(second => [1, 2, 3, 4, 5].find(node => node !== first && node !== second));
+  await newLeader();
   await picture(`cut-${width}`);
 
   const value = `written at ${width}`;
-  await ask(second, "put", "colour", value);
-  await untilText("the new leader writes", "#answer", /done/);
-  const other = [1, 2, 3, 4, 5].find(node => node !== first && node !== second);
-  await ask(other, "get", "colour");
-  await untilText("a follower sends the reader on", "#answer", new RegExp(`n${other} is not the leader.*n${second}: “${value}”`));
+  await askUntil("the new leader writes", /done/, newLeader, "put", "colour", value);
+  const redirected = new RegExp(`is not the leader and redirected the request to (n\\d)\\. \\1: “${value}”`);
+  await askUntil("a follower redirects the reader", redirected, follower, "get", "colour");
 
   await click("#heal");
   await untilText("the network is whole", "#remarks", /^((?!partition|still acts).)*$/);
@@ -93,8 +103,7 @@ async function checkByMouse(width) {
   await picture(`dead-${width}`);
   await click(row(last, ".kill"));
   await untilText("the node is restarted", row(last, ".state"), /follower/);
-  await ask(await leader(), "get", "colour");
-  await untilText("the value has outlived its leader", "#answer", new RegExp(`“${value}”`));
+  await askUntil("the value has outlived its leader", new RegExp(`“${value}”`), leader, "get", "colour");
   assert.match(await text("#verdict"), /holds/, "the history is judged");
 }
 
@@ -123,10 +132,8 @@ async function checkByKeyboard() {
 /// What a student writes is text, however it looks.
 async function checkStrings() {
   const value = `</script><img src=x onerror="document.title='out'">\u202e`.repeat(1500);
-  await ask(await leader(), "put", "<b>\u202e/?#%", value);
-  await untilText("a long value is written", "#answer", /done/);
-  await ask(await leader(), "get", "<b>\u202e/?#%");
-  await untilText("a long value is read", "#answer", /onerror.*characters/s);
+  await askUntil("a long value is written", /done/, leader, "put", "<b>\u202e/?#%", value);
+  await askUntil("a long value is read", /onerror.*characters/s, leader, "get", "<b>\u202e/?#%");
   assert.equal(await page.evaluate("document.querySelectorAll('img, b b').length"), 0);
   assert.notEqual(await page.evaluate("document.title"), "out");
 }

@@ -96,6 +96,13 @@ struct ExerciseStrengthTests {
     #expect(try exercise.run(test, status: 70).contains("usual must be a whole number from 0 to 3, not 4"))
   }
 
+  @Test func `A mutant that every seed with an extreme catches is not called rare`() throws {
+    try addMutant("capped", "self.count %= 290")
+    try exercise.replace("points=6,", with: "points=6, seeds=16,")
+    let said = try exercise.run("lab verify ids --mutants --only capped --scenarios IA.crashes --seed 1")
+    #expect(said.contains("every mutant is caught") && !said.contains("fails only"), "\(said)")
+  }
+
   @Test func `A script sets a wall clock, until the script ends`() throws {
     try exercise.write(
       exercise.read("checks.py") + """
