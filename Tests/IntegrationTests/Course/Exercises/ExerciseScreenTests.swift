@@ -9,7 +9,7 @@ struct ExerciseScreenTests {
       "echo '/send PullShard' | lab replay --step", #"send PullShard[^;]* to n5, lost"#
     ),
     (
-      "s/if self.can_adopt(entry)/if not state.awaited/", "SB.busy --seed 68f8ebcc07faaabd",
+      "s/if self.can_adopt(entry)/if not state.awaited/", "SB.busy --seed 1",
       "lab replay --field configuration.number", #"configuration.number: (2 → 1|3 → 2|4 → 3)"#
     ),
     (
