@@ -15,7 +15,7 @@ extension Stage {
     "1B.agree", "all nodes apply the proposed commands in the same order", points: 3, seeds: 32,
     program: "raft",
     clusterSizes: [3, 4, 5, 7], fullSeeds: FullSeeds(handsOver: false), recovers: false,
-    workload: { RaftCluster($0, in: .logReplication, checking: [.acceptedIndices]) },
+    workload: { RaftCluster($0, in: .logReplication, checking: [.acceptedIndices, .payloads]) },
     script: { _, cluster in
       try cluster.awaitLeader()
       try cluster.agree(on: 10)

@@ -15,7 +15,7 @@ extension Stage {
     "1C.restart", "one node, a majority, then all nodes crash and restart", points: 2, seeds: 32,
     program: "raft",
     clusterSizes: [3, 4, 5], recovers: false,
-    workload: { RaftCluster($0, in: .persistence) },
+    workload: { RaftCluster($0, in: .persistence, checking: [.payloads]) },
     script: { trial, cluster in
       for (round, count) in [1, trial.majority, trial.nodeCount, trial.nodeCount].enumerated() {
         // A payload must survive on the disks too.

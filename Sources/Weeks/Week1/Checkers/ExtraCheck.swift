@@ -4,6 +4,8 @@ enum ExtraCheck {
   case proposalReplies
   /// A command is applied at the index and in the term of its `.accepted`.
   case acceptedIndices
+  /// A command is applied with the payload that was proposed.
+  case payloads
   /// Entries that every follower has are not sent again.
   case resending
   /// A leader commits no entry of an earlier term by counting replicas, even if that entry then survives.

@@ -10,8 +10,7 @@ struct Proposals {
     let stepDowns: Int
   }
 
-  /// Whether `.accepted` must have the exact index and term.
-  private let checksIndices: Bool
+  private let extraChecks: Set<ExtraCheck>
   private var proposed: Set<UInt64> = []
   /// By command id. A service chooses the payloads of its clients' commands, so those are unknown.
   private var payloads: [UInt64: [UInt8]] = [:]
@@ -22,11 +21,11 @@ struct Proposals {
   private var acceptances: [UInt64: (node: Int, index: Int, term: Int)] = [:]
   private var stepDowns: [Int: Int] = [:]
 
-  init(checksIndices: Bool) { self.checksIndices = checksIndices }
+  init(extraChecks: Set<ExtraCheck>) { self.extraChecks = extraChecks }
 
   mutating func add(_ command: Command, to node: Int, request: Int) {
     proposed.insert(command.id)
-    payloads[command.id] = command.payload
+    if extraChecks.contains(.payloads) { payloads[command.id] = command.payload }
     pending[request] = Pending(command: command.id, node: node, stepDowns: stepDowns[node] ?? 0)
   }
 
@@ -42,7 +41,7 @@ struct Proposals {
       rejections[proposal.command] = proposal.node
       return
     }
-    if checksIndices { acceptances[proposal.command] = (proposal.node, index, term) }
+    if extraChecks.contains(.acceptedIndices) { acceptances[proposal.command] = (proposal.node, index, term) }
     guard !isLeader, proposal.stepDowns == stepDowns[proposal.node] ?? 0 else { return }
     throw Violation(
       .everyProposalGetsReply.headed(

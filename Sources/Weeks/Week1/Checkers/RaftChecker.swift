@@ -45,7 +45,7 @@ final class RaftChecker: RunChecker, RaftStatuses {
     self.trial = trial
     self.isDurable = isDurable
     self.replicatesLedger = replicatesLedger
-    proposals = Proposals(checksIndices: extraChecks.contains(.acceptedIndices))
+    proposals = Proposals(extraChecks: extraChecks)
     stepInvariants = RaftStepInvariants(
       nodes: trial.nodeCount, checksOlderEntries: extraChecks.contains(.olderEntries))
     appliedTo = Array(repeating: 0, count: trial.nodeCount + 1)

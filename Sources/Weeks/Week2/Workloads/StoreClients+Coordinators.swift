@@ -63,6 +63,9 @@ extension StoreClients {
 
   /// Restarts a fallback replica right after it acknowledges the only copy of a write, and keeps it isolated for long.
   func requireLoneHintsToSurvive() throws {
+    // This key's hint supersedes another client's version, and the replicas can learn that only from the hint.
+    try requireWrite(1, by: 1)
+    try requireRead(1, by: 0)
     try leaveLoneHints()
     try waitDuringExtremeOutage(usualMilliseconds: trial.choices.element(of: [5_000, 120_000]))
     trial.heal()
