@@ -73,6 +73,7 @@ func testHelpers(_ path: String, _ imports: [String], settings: [SwiftSetting] =
 let simulation: [Target] = [
   module(
     "Simulation/Runner", ["Checkers", "LabKit", "Localization", "Platform"], settings: uncheckedExclusivity),
+  module("Simulation/Bridge", ["LabKit", "LinuxCalls"], settings: uncheckedExclusivity),
   module("Simulation/Shrinking", ["LabKit", "Localization", "Platform", "Runner"]),
   module(
     "Simulation/Workloads", ["Checkers", "LabKit", "Platform", "Runner"],
@@ -308,7 +309,7 @@ let labs: [Target] = [
     name: "CourseFiles", dependencies: ["Platform"], path: "Labs", exclude: ["install", "setup.sh"],
     sources: ["CourseFiles.swift"],
     resources: [
-      .copy("LabKit"), .copy("Python"), .copy("week0-lost-reply"), .copy("week1-raft"), .copy("week2-store"),
+      .copy("LabKit"), .copy("Python"), .copy("Go"), .copy("Other"), .copy("week0-lost-reply"), .copy("week1-raft"), .copy("week2-store"),
       .copy("week3-events"), .copy("project"), .copy("week4-chaos"), .copy("byzantine-faults"),
       .copy("Manual"), .copy("commit.txt"),
       .copy("Messages"), .copy("Pages"), .copy("Server"), .copy("Wheel"), .copy("exercises"),
@@ -416,7 +417,7 @@ let systemTargets: [Target] =
 
 let package = Package(
   name: "distributed-lab",
-  products: [.executable(name: "lab", targets: ["lab"]), .executable(name: "labdev", targets: ["labdev"])],
+  products: ["lab", "labbridge", "labdev"].map { .executable(name: $0, targets: [$0]) },
   dependencies: [
     .package(url: "https://github.com/apple/swift-argument-parser", from: "1.5.0"),
     .package(url: "https://github.com/groue/GRDB.swift", from: "7.0.0"),
@@ -436,6 +437,8 @@ let package = Package(
         "Shrinking", "Stories", "StudentCommands", "Submissions", "TerminalOutput", "TestReports",
         "Verification", "WeekDiagrams", "Weeks", "WorkshopAPI", "WorkshopClient", "WorkshopServer",
       ], settings: unoptimised),
+    // Runs in a node's sandbox, beside a program that speaks JSON lines. So it links neither Foundation nor the rest of lab.
+    program("labbridge", ["Bridge"]),
     // The maintainers' tools, which are neither installed nor packaged.
     program(
       "labdev",

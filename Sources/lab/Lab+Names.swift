@@ -113,7 +113,7 @@ extension Lab {
   /// A week in the language of its pages: as it was started, or else as the latest week was.
   static func forReading(_ suite: Suite, in course: Course) -> Suite {
     let latest = course.latestProgrammingLanguage(among: suites)
-    return course.asStarted(suite.languages.first { $0.id == latest?.id }.map(suite.written) ?? suite)
+    return course.asStarted(suite.practiceLanguages.first { $0.id == latest?.id }.map(suite.written) ?? suite)
   }
 
   /// The week whose folder the user is in.

@@ -11,21 +11,37 @@ import Weeks
 struct LanguageOption: ParsableArguments {
   @Flag(help: "Use Python.") var python: Bool = false
   @Flag(help: "Use Swift.") var swift: Bool = false
+  @Flag(help: "Use Go.") var go: Bool = false
+
+  private var names: [String] { [("python", python), ("swift", swift), ("go", go)].filter(\.1).map(\.0) }
+
+  /// Set by the commands that also take --other.
+  private var isOther: Bool = false
 
   /// Nil if no flag is set.
   var language: (any ProgrammingLanguage)? {
-    python || swift ? ProgrammingLanguages.named(python ? "python" : "swift") : nil
+    isOther ? ProgrammingLanguages.other : names.first.flatMap(ProgrammingLanguages.named)
   }
 
   func validate() throws {
-    if python, swift { throw ValidationError(translating: "use either --python or --swift") }
+    let flags = (names + (isOther ? [ProgrammingLanguages.other.id] : [])).map { "--" + $0 }
+    if flags.count > 1 { throw ValidationError(translating: "use either \(flags[0]) or \(flags[1])") }
+  }
+
+  /// These flags, with --other if that is set.
+  func including(other: Bool) throws -> LanguageOption {
+    var option = self
+    option.isOther = other
+    try option.validate()
+    return option
   }
 
   /// The week in the selected language, or as it is if none is selected. Throws if the week lacks that language.
   func applied(to suite: Suite) throws(UsageError) -> Suite {
     guard let language else { return suite }
-    guard suite.languages.contains(where: { $0.id == language.id }) else {
-      throw UsageError("\(suite.week) is not available in \(language.name)")
+    guard suite.practiceLanguages.contains(where: { $0.id == language.id }) else {
+      let names = suite.languages.map(\.name).joined(separator: ", ")
+      throw UsageError("\(suite.week) is not available in \(language.title), but only in: \(names)")
     }
     return suite.written(in: language)
   }
@@ -44,7 +60,8 @@ struct LanguageOption: ParsableArguments {
     let settings = StudentSettings.orDefaults(in: course, suites: Lab.suites).settings
     let accepted = settings.languages(of: suite)
     let latest = course.latestProgrammingLanguage(among: Suites.all)
-    let chosen = accepted.first { $0.id == latest?.id } ?? accepted.first { (try? $0.tools()) != nil }
+    let kept = accepted + suite.practiceLanguages.filter { $0.id == ProgrammingLanguages.other.id }
+    let chosen = kept.first { $0.id == latest?.id } ?? accepted.first { (try? $0.tools()) != nil }
     return course.asStarted(suite.written(in: chosen ?? accepted[0]))
   }
 }

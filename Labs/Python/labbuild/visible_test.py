@@ -1,6 +1,8 @@
 """Runs one of a week's visible tests without pytest, and prints the result as JSON.
 
-The argument is pytest's id of the test, and the current folder is the week's.
+The first argument is pytest's id of the test, and the current folder is the week's. For a program
+that speaks JSON lines, that folder is the Python starter, and the program's source folder and the
+command of its bridge follow.
 """
 
 import contextlib
@@ -44,12 +46,27 @@ def _time_out(*_: object) -> None:
     raise TimeoutError("the test was still running at its time limit")
 
 
-def run(test_id: str) -> str:
+def _bridged_failure(error: BaseException, source_folder: str) -> str:
+    """The student has no copy of the test, so only their own lines are named."""
+    from labbuild.bridged import NoAnswerError, ProgramError
+
+    if isinstance(error, (NoAnswerError, BrokenPipeError)):
+        return _report("unfinished")
+    if isinstance(error, ProgramError):
+        outcome = "notImplemented" if error.is_missing else "failed"
+        return _report(outcome, str(error), error.file and source_folder + error.file, error.line)
+    is_assertion = isinstance(error, AssertionError) and str(error)
+    return _report("failed", str(error) if is_assertion else repr(error))
+
+
+def run(test_id: str, source_folder: str = "", *bridge: str) -> str:
     path, name = test_id.split("::")
     file = Path.cwd() / path
     if not file.exists():
         return _report("missing")
     sys.path[:1] = [str(file.parent), str(Path.cwd() / "src"), str(Path(__file__).parents[1])]
+    if bridge:
+        importlib.import_module("labbuild.bridged").install(list(bridge))
     signal.signal(signal.SIGXCPU, _time_out)
     try:
         with (
@@ -62,9 +79,9 @@ def run(test_id: str) -> str:
                 return _report("missing")
             test()
     except (Exception, SystemExit) as error:
-        return _failure(error, path)
+        return _bridged_failure(error, source_folder) if bridge else _failure(error, path)
     return _report("passed")
 
 
 if __name__ == "__main__":
-    print(run(sys.argv[1]))
+    print(run(*sys.argv[1:]))

@@ -1,9 +1,9 @@
 """What the engine needs to know about a week's types."""
 
 import struct
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from contextlib import suppress
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from typing import Any, NamedTuple, NoReturn
 
 from labkit import _errors
@@ -43,38 +43,45 @@ class Contract:
     read_message: Callable[[bytes], Any] = decode
     write_message: Callable[[Any], bytes] = encode
     write_persisted: Callable[[Any], bytes] = encode
+    # Of "request", "reply", "output", "status" and "message", those whose type is declared.
+    codecs: Mapping[str, Codec] = field(default_factory=dict)
 
 
 def derive(
     request: Any, reply: Any = None, output: Any = None, status: Any = None, message: Any = None
 ) -> Contract:
     """The contract of a node with these types. Without `message`, that type is the student's."""
-    requests = Codec(request, "request")
+    codecs = {"request": Codec(request, "request")}
+    for part, kind in (("reply", reply), ("output", output)):
+        if kind:
+            codecs[part] = Codec(kind, f"context.{part}")
+    if status:
+        codecs["status"] = Codec(status, "status()", is_result=True)
     contract = Contract(
-        requests.read,
-        requests.write,
-        _writer(reply, "context.reply"),
-        _writer(output, "context.output"),
-        _claims(status) if status else no_claims,
+        codecs["request"].read,
+        codecs["request"].write,
+        _writer(codecs, "reply"),
+        _writer(codecs, "output"),
+        _claims(status, codecs["status"]) if status else no_claims,
         has_status=status is not None,
+        codecs=codecs,
     )
     if message is None:
         return contract
-    messages = Codec(message, "context.send")
+    messages = codecs["message"] = Codec(message, "context.send")
     return replace(contract, read_message=messages.read, write_message=messages.write)
 
 
-def _writer(kind: Any, function: str) -> Callable[[Any], bytes]:
+def _writer(codecs: Mapping[str, Codec], part: str) -> Callable[[Any], bytes]:
     def refuse(_: object) -> NoReturn:
-        raise _errors.unused_effect(function)
+        raise _errors.unused_effect(f"context.{part}")
 
-    return Codec(kind, function).write if kind else refuse
+    return codecs[part].write if part in codecs else refuse
 
 
-def _claims(kind: type) -> Callable[[Any], None]:
+def _claims(kind: type, codec: Codec) -> Callable[[Any], None]:
     """A status has up to eight fields, each a number or a `NodeOrZero`."""
-    codec = Codec(kind, "status()", is_result=True)
-    nodes = {name: NODE for name, field in field_types(kind).items() if field == NodeOrZero}
+    nodes = {name: NODE for name, hint in field_types(kind).items() if hint == NodeOrZero}
     fields = status_fields(kind, **nodes)
 
     def claims(node: Any) -> None:

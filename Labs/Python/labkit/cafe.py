@@ -9,7 +9,7 @@ from typing import Annotated, NoReturn, TypeAlias
 from labkit._context import Context
 from labkit._contract import derive
 from labkit._node import Message, Node
-from labkit._schema import FRAMED, TERMINATED, Via, represent, tags
+from labkit._schema import FRAMED, TERMINATED, tags
 
 _Texts: TypeAlias = Annotated[list[str], TERMINATED, FRAMED]
 
@@ -66,25 +66,7 @@ CafeRequest: TypeAlias = Echo | Order | ListOrders
 CafeReply: TypeAlias = Echoed | Confirmed | Orders
 CafeContext: TypeAlias = Context[CafeReply, NoReturn]
 
-
-def _words(request: CafeRequest) -> list[str]:
-    match request:
-        case Echo(text):
-            return ["echo", text]
-        case Order(item):
-            return ["order", item]
-        case ListOrders():
-            return []
-    raise TypeError(request)
-
-
-def _request(words: list[str]) -> CafeRequest:
-    if not words:
-        return ListOrders()
-    return Echo(words[1]) if words[0] == "echo" else Order(words[1])
-
-
-represent(CafeRequest, Via(_Texts, _words, _request))
+tags(CafeRequest, 0)
 tags(CafeReply, 0)
 
 

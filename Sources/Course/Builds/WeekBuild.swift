@@ -44,14 +44,15 @@ public struct WeekBuild: Sendable {
         translatable: "\(suite.week)/ is not in \(course.folder.path). Type: lab start \(suite.week)")
     }
     var digests: [String: UInt64] = [:]
-    for path in try SourceFiles.all(in: week) where path.hasSuffix(language.layout.sourceSuffix) {
+    let layout = language.layout
+    for path in try SourceFiles.all(in: week)
+    where layout.isSource(path) || layout.contractFolder.map(path.hasPrefix) == true {
       digests[path] = stableHash(try Data(contentsOf: week.appendingPathComponent(path)))
     }
     guard course.replacesFixedFiles, !suite.isProject else { return digests }
     // The grader drops a file that the student has added to the entry point's folder.
     let fixed = try suite.fixedFiles()
-    let entryPoint = language.layout.entryPoint(of: suite)
-    return digests.filter { !$0.key.hasPrefix(entryPoint) || fixed[$0.key] != nil }
+    return digests.filter { !layout.isProvided($0.key, in: suite) || fixed[$0.key] != nil }
       .merging(fixed.mapValues { stableHash($0) }) { $1 }
   }
 
@@ -82,6 +83,11 @@ public struct WeekBuild: Sendable {
     throw LabError(
       translatable:
         "\(suite.week)/ keeps changing during the build. Save your files, and run the command again.")
+  }
+
+  /// Runs one of the week's visible tests. The file gets what the test does with its last cluster.
+  package func runVisibleTest(_ name: String, recordingTo file: URL? = nil) throws -> VisibleTestResult {
+    try language.runVisibleTest(name, of: suite, in: course, program: { try build() }, recordingTo: file)
   }
 
   /// The small changes that can be made to the week's sources.

@@ -10,7 +10,7 @@ extension Course {
   package func updateFixedFiles(of suite: Suite) throws -> [Text] {
     guard let exercise = suite.exercise, let language = programmingLanguage(of: suite) else { return [] }
     var updates: [String: Data] = [:]
-    for (path, new) in exercise.fixedFiles(in: language) {
+    for (path, new) in try suite.written(in: language).fixedFiles() {
       let own = ownCopy(of: path, in: suite)?.codeLines
       let before = try? Data(contentsOf: handedOut(path, of: suite))
       if own == new.codeLines {
@@ -67,12 +67,13 @@ extension Course {
 extension Suite {
   /// By their paths in a student's folder. A project has none.
   package func fixedFiles() throws -> [String: Data] {
-    if let exercise { return exercise.fixedFiles(in: language) }
     guard kind != .project else { return [:] }
+    let derived = try language.derivedFiles(of: self)
+    if let exercise { return exercise.fixedFiles(in: language).merging(derived) { $1 } }
     let starter = try codeFolder(in: starterFolder())
     let layout = language.layout
     return try SourceFiles.all(in: starter.appendingPathComponent(layout.sourceFolder))
-      .map { layout.sourceFolder + $0 }.filter { $0.hasPrefix(layout.entryPoint(of: self)) }
-      .reduce(into: [:]) { $0[$1] = try Data(contentsOf: starter.appendingPathComponent($1)) }
+      .map { layout.sourceFolder + $0 }.filter { layout.isProvided($0, in: self) }
+      .reduce(into: derived) { $0[$1] = try Data(contentsOf: starter.appendingPathComponent($1)) }
   }
 }

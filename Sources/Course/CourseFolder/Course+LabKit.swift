@@ -56,10 +56,10 @@ extension Course {
     let here = hidden.resolvingSymlinksInPath().path
     guard (try? String(contentsOf: note, encoding: .utf8)) != here else { return }
     try? FileManager.default.removeItem(at: hidden.appendingPathComponent("build"))
-    // An interpreted program has the paths of its sources, for its debugger.
+    // An interpreted program has the paths of its sources, for its debugger, and a student's own command has its folder.
     let programs = hidden.appendingPathComponent("bin")
     for name in (try? FileManager.default.contentsOfDirectory(atPath: programs.path)) ?? []
-    where ProgrammingLanguages.of(program: name).isInterpreted {
+    where ProgrammingLanguages.of(program: name).id != ProgrammingLanguages.standard.id {
       _ = ProgramsInUse.remove(programs.appendingPathComponent(name))
     }
     try? here.write(to: note, atomically: true, encoding: .utf8)

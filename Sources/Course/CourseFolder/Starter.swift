@@ -22,7 +22,9 @@ package struct Starter {
     let names = own.union(try SourceFiles.all(in: shared).filter(Self.isPage))
     let images = try suite.exercise?.imagePaths().filter { !own.contains($0) } ?? []
     let handedOut = names.filter { !(Self.kept + replaced).contains(where: $0.hasPrefix) }.union(images)
-    files = try handedOut.sorted().map { name in
+    let derived = try suite.language.derivedFiles(of: suite)
+    files = try handedOut.union(derived.keys).sorted().map { name in
+      if let contents = derived[name] { return (name, contents) }
       let file = (own.contains(name) ? code : shared).appendingPathComponent(name)
       var contents = try Data(contentsOf: file)
       // A language's own page has its names already.

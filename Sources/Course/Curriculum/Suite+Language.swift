@@ -20,6 +20,19 @@ extension Suite {
     }
   }
 
+  /// Its `languages`, and any other language if its contracts have a JSON form.
+  public var practiceLanguages: [any ProgrammingLanguage] {
+    let graded = languages
+    let hasJSONForm = exercise != nil || graded.contains { $0.base != nil }
+    return graded + (hasJSONForm ? [ProgrammingLanguages.other] : [])
+  }
+
+  /// The folder with its starter in a language. Throws for an exercise that is broken or not trusted.
+  public func starter(in language: any ProgrammingLanguage) throws -> URL {
+    try requireRunnable()
+    return try written(in: language).codeFolder(in: starterFolder())
+  }
+
   /// This week with its starter, solution and handouts in a language.
   public func written(in language: any ProgrammingLanguage) -> Suite {
     var suite = self
@@ -35,6 +48,10 @@ extension Suite {
 
   /// The part of a folder that has the code in this suite's language.
   public func codeFolder(in folder: URL) -> URL {
+    // All weeks share the starter for other languages.
+    if language.id == ProgrammingLanguages.other.id, let shared = try? CourseFiles.folder() {
+      return shared.appendingPathComponent(language.name)
+    }
     let subfolder = exercise == nil ? language.layout.subfolder : "starter/" + language.id
     return subfolder.map(folder.appendingPathComponent) ?? folder
   }

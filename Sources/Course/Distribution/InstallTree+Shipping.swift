@@ -27,7 +27,8 @@ extension InstallTree {
     for object in try files(in: layout.compiledLabKit, ending: ".o") {
       try Tool.output(of: [objcopy, "--strip-debug", object])
     }
-    for file in try [layout.program.path] + files(in: layout.libraries, ending: ".so") {
+    let bridge = layout.libraries.appendingPathComponent(BridgeProgram.fileName)
+    for file in try [layout.program.path, bridge.path] + files(in: layout.libraries, ending: ".so") {
       try Tool.output(of: [objcopy, "--strip-all", file])
     }
   }

@@ -69,12 +69,17 @@ package struct InstallTree {
     for (name, library) in BundledLibraries.files {
       try FileManager.default.copyProgram(at: library, to: layout.libraries.appendingPathComponent(name))
     }
-    var program = try Data(contentsOf: CurrentProcess.executable)
+    try write(CurrentProcess.executable, to: layout.program, findingLibrariesIn: "$ORIGIN/../lib/lab")
+    try write(
+      BridgeProgram.file(), to: layout.libraries.appendingPathComponent(BridgeProgram.fileName),
+      findingLibrariesIn: "$ORIGIN")
+  }
+
+  private func write(_ executable: URL, to target: URL, findingLibrariesIn path: String) throws {
+    var program = try Data(contentsOf: executable)
     // A build with a static Swift runtime has no room for the path, and uses the system's SQLite.
-    if !SwiftRuntime.libraries.isEmpty {
-      try LibrarySearchPath.replace(in: &program, with: "$ORIGIN/../lib/lab")
-    }
-    try program.write(to: layout.program)
-    try FileManager.default.setAttributes([.posixPermissions: 0o755], ofItemAtPath: layout.program.path)
+    if !SwiftRuntime.libraries.isEmpty { try LibrarySearchPath.replace(in: &program, with: path) }
+    try program.write(to: target)
+    try FileManager.default.setAttributes([.posixPermissions: 0o755], ofItemAtPath: target.path)
   }
 }

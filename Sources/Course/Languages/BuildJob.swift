@@ -47,6 +47,13 @@ public struct BuildJob {
 
   var products: URL { course.folder.appendingPathComponent(Self.products(of: suite, configuration)) }
 
+  /// The file to build for a path in the week's folder.
+  func file(at path: String) -> URL {
+    let replacement = products.appendingPathComponent("\(Self.replacementsFolder)/\(path)")
+    let isReplaced = FileManager.default.fileExists(atPath: replacement.path)
+    return isReplaced ? replacement : course.folder(of: suite).appendingPathComponent(path)
+  }
+
   /// The paths of the student's own files in the week's folder, sorted.
   func studentSources(in layout: SourceLayout) throws -> [String] {
     try sourceDigests().keys.filter { layout.isStudentSource($0, of: suite) }.sorted()

@@ -1,4 +1,5 @@
 import Foundation
+import Platform
 import Runner
 
 /// A language in which students write nodes.
@@ -17,6 +18,15 @@ public protocol ProgrammingLanguage: ProgramRuntime {
   var minVersion: LanguageVersion { get }
   /// How the user makes `lab` use another installation, as the end of a sentence.
   var toolsSelection: String { get }
+  /// The language whose contracts, passages in handouts and tests of steps it uses; nil if it has its own.
+  ///
+  /// A language with a base runs behind the bridge, so `lab` can neither save a node's state nor change its code.
+  var base: (any ProgrammingLanguage)? { get }
+
+  /// How a code span of its base's pages is written in this language.
+  func spelling(ofBaseSpan span: String) -> String
+  /// The files of a week's starter that are made from its contracts, by their paths.
+  func derivedFiles(of week: any WeekPackage) throws -> [String: Data]
 
   /// The compiler or interpreter on this machine. Throws if there is none.
   func tools() throws -> LanguageTools
@@ -41,15 +51,15 @@ public protocol ProgrammingLanguage: ProgramRuntime {
 
   /// Runs one of a week's visible tests, by the name that its test runner selects it with.
   ///
-  /// The file gets what the test does with its last cluster.
+  /// The file gets what the test does with its last cluster. `program` builds the week, for a test that needs that.
   ///
   /// - Throws: A `BuildFailure` if the tests do not build.
   func runVisibleTest(
-    _ name: String, of week: any WeekPackage, in course: any Workspace, recordingTo file: URL?
-  ) throws
-    -> VisibleTestResult
-  /// What the student types in the week's folder to run that test.
-  func command(forVisibleTest name: String) -> String
+    _ name: String, of week: any WeekPackage, in course: any Workspace, program: () throws -> String,
+    recordingTo file: URL?
+  ) throws -> VisibleTestResult
+  /// What the student types in the week's folder to run that test; nil if only `lab` can run it.
+  func command(forVisibleTest name: String) -> String?
   /// Writes any files that its debugger needs, and returns what to type.
   func debugger(for run: DebuggedRun) throws -> DebuggerInstructions
 }
@@ -57,6 +67,27 @@ public protocol ProgrammingLanguage: ProgramRuntime {
 extension ProgrammingLanguage {
   /// "swift"
   public var id: String { name.lowercased() }
+
+  /// None.
+  public var base: (any ProgrammingLanguage)? { nil }
+
+  /// The span as it is.
+  public func spelling(ofBaseSpan span: String) -> String { span }
+
+  /// None.
+  public func derivedFiles(of week: any WeekPackage) throws -> [String: Data] { [:] }
+
+  /// Throws if a command needs more of this language than the bridge gives.
+  package func requireNoBridge(for command: String) throws(UsageError) {
+    if base != nil { throw refusal(of: command) }
+  }
+
+  func refusal(of command: String) -> UsageError {
+    UsageError("\(command) works only in Swift and Python, and not in \(title)")
+  }
+
+  /// Its name in a sentence.
+  public var title: Text { id == ProgrammingLanguages.other.id ? "another language" : Text(verbatim: name) }
 
   /// Does nothing, which is right for a compiled language.
   public func checkEngine(in course: any Workspace) throws {}
@@ -69,8 +100,12 @@ extension ProgrammingLanguage {
 public enum ProgrammingLanguages {
   /// The language that every week has.
   public static let standard: any ProgrammingLanguage = SwiftLanguage()
-  /// The standard one comes first.
-  public static let all: [any ProgrammingLanguage] = [standard, PythonLanguage()]
+  /// Those that can be graded. The standard one comes first.
+  public static let all: [any ProgrammingLanguage] = [standard, PythonLanguage(), GoLanguage()]
+  /// Any other language, with the student's own commands. It is only for practice.
+  public static let other: any ProgrammingLanguage = OtherLanguage()
+  /// The files that a folder in that language has at its top.
+  public static let otherMarkers: [String] = OtherLanguage.markers
 
   /// The language with this name, in any case.
   public static func named(_ name: String) -> (any ProgrammingLanguage)? {
@@ -79,7 +114,7 @@ public enum ProgrammingLanguages {
 
   /// The language of a built program, by the end of its name.
   public static func of(program: String) -> any ProgrammingLanguage {
-    all.last { program.hasSuffix($0.layout.programSuffix) } ?? standard
+    (all + [other]).last { program.hasSuffix($0.layout.programSuffix) } ?? standard
   }
 }
 

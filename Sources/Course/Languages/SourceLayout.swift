@@ -16,6 +16,8 @@ public struct SourceLayout: Sendable {
   package var functionKeywords: Set<String> = ["func", "var"]
   /// The file in an exercise's module that has its requests and replies.
   package var contractFile: String = "Contract.swift"
+  /// The folder of the contract, if that is a package of its own beside the student's.
+  package var contractFolder: String?
   /// Returns a source file's text for another name of its own module. Swift's files do not mention that name.
   package var renamingModule: @Sendable (_ text: String, _ old: String, _ new: String) -> String = {
     text, _, _ in text
@@ -28,6 +30,16 @@ public struct SourceLayout: Sendable {
   package let programSuffix: String
   let moduleName: @Sendable (String) -> String
   let entryPointName: @Sendable (any WeekPackage) -> String
+  /// Whether a path with the source suffix is nevertheless no source file.
+  var isLeftOut: @Sendable (String) -> Bool = { _ in false }
+
+  /// Whether a file is code, wherever it is.
+  package func isSource(_ path: String) -> Bool { path.hasSuffix(sourceSuffix) && !isLeftOut(path) }
+
+  /// Whether a path is in the entry point or in the contract's own folder, which both stay the course's.
+  package func isProvided(_ path: String, in suite: any WeekPackage) -> Bool {
+    path.hasPrefix(entryPoint(of: suite)) || contractFolder.map(path.hasPrefix) == true
+  }
 
   /// The folders of the student's own code: "Sources/Raft/".
   public func moduleFolders(of suite: any WeekPackage) -> [String] {
@@ -35,13 +47,15 @@ public struct SourceLayout: Sendable {
   }
 
   /// The folder of one module.
-  package func folder(ofModule name: String) -> String { sourceFolder + moduleName(name) + "/" }
+  package func folder(ofModule name: String) -> String {
+    moduleName(name).isEmpty ? sourceFolder : sourceFolder + moduleName(name) + "/"
+  }
 
   /// The course's file that names the nodes, or its folder with a trailing slash.
   public func entryPoint(of suite: any WeekPackage) -> String { sourceFolder + entryPointName(suite) }
 
   /// Whether a file is part of the code that is graded.
   public func isStudentSource(_ path: String, of suite: any WeekPackage) -> Bool {
-    path.hasSuffix(sourceSuffix) && moduleFolders(of: suite).contains(where: path.hasPrefix)
+    isSource(path) && moduleFolders(of: suite).contains(where: path.hasPrefix)
   }
 }

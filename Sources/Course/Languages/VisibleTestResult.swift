@@ -8,8 +8,8 @@ public enum VisibleTestResult: Sendable {
   /// The folder does not have it, as when an older `lab` started the week.
   case missing
   case failed(Text)
-  /// An assertion or an exception ended it, with its own message, at a file and line.
-  case unexpected(String, place: String)
+  /// An assertion or an exception ended it, with its own message, at a file and line if the student has that file.
+  case unexpected(String, place: String?)
 
   /// The limit is on processor time, so that a busy machine fails no test.
   private static let maxSeconds: Int = 10

@@ -1,3 +1,5 @@
+import Foundation
+
 /// The names that a build needs to know of a week or a project.
 public protocol WeekPackage: Sendable {
   /// The name of its folder: "week1".
@@ -8,4 +10,7 @@ public protocol WeekPackage: Sendable {
   var modules: [String] { get }
   /// Whether it is a user's own system instead of a week of the course.
   var isProject: Bool { get }
+
+  /// The folder with its starter in a language. Throws if that code must not be run.
+  func starter(in language: any ProgrammingLanguage) throws -> URL
 }

@@ -79,7 +79,7 @@ package struct ExerciseSubmission {
 
   private static func declaredNames(in file: Data) -> [Substring] {
     file.codeLines.compactMap {
-      $0.prefixMatch(of: /(?:public |final )*(?:class|struct|enum|def|func) (\w+)/)?.1
+      $0.prefixMatch(of: /(?:public |final )*(?:class|struct|enum|def|func|type) (\w+)/)?.1
     }
   }
 

@@ -23,11 +23,10 @@ public enum GradedPackage {
     var contents = ExerciseSubmission(sources, for: suite)?.gradedFiles ?? sources
     // The manifest names the tests, and is refused where they are missing.
     for path in try SourceFiles.all(in: starter)
-    where path == layout.manifest || path.hasPrefix(layout.testFolder)
-      || path.hasPrefix(layout.entryPoint(of: suite))
-    {
+    where path == layout.manifest || path.hasPrefix(layout.testFolder) || layout.isProvided(path, in: suite) {
       contents[path] = try Data(contentsOf: starter.appendingPathComponent(path))
     }
+    contents.merge(try suite.language.derivedFiles(of: suite)) { $1 }
     let week = course.folder(of: suite)
     for path in (try? SourceFiles.all(in: week)) ?? [] where contents[path] == nil {
       try files.removeItem(at: week.appendingPathComponent(path))

@@ -119,7 +119,7 @@ public struct DroppedFile: Sendable, Equatable {
         self = .notSource
       } else if path.hasPrefix(layout.testFolder) {
         self = .tests
-      } else if path.hasPrefix(layout.entryPoint(of: suite)) {
+      } else if layout.isProvided(path, in: suite) {
         self = .entryPoint
       } else {
         self = .otherTarget

@@ -26,6 +26,15 @@ struct SubmittedWeek {
   /// Whether any copy differs from its starter.
   var hasWork: Bool { languages.contains(where: \.hasWork) }
 
+  /// The path of the script with which a student runs a program in a language that `lab` does not build.
+  private var scriptOfOtherLanguage: String? {
+    let name = ProgrammingLanguages.other.layout.manifest
+    return submitted.files.keys.filter { path in
+      ("/" + path).hasSuffix("/" + name)
+        && ProgrammingLanguages.otherMarkers.allSatisfy { submitted.files[path.dropLast(name.count) + $0] != nil }
+    }.min()
+  }
+
   func hasCopy(named name: String?) -> Bool { languages.contains { $0.root(named: name) != nil } }
 
   /// The week in the language that is graded, and its folder as `WeekCopies.root` gives it.
@@ -35,6 +44,7 @@ struct SubmittedWeek {
     suite: Suite, root: String, isStarter: Bool
   ) {
     func isAccepted(_ copies: WeekCopies) -> Bool { accepted.contains { $0.id == copies.suite.language.id } }
+    if !hasWork, let script = scriptOfOtherLanguage { throw .otherLanguage(script: script) }
     let named = languages.filter { $0.root(named: chosen) != nil }
     let present = named.isEmpty ? languages.filter { !$0.roots.isEmpty } : named
     let work = present.filter(\.hasWork)

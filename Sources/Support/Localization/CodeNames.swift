@@ -2,6 +2,8 @@
 package struct CodeNames: Sendable {
   /// The replacements by the original span, both without backticks.
   package let replacements: [String: String]
+  /// Applied to every span after the `replacements`, for a language that derives its names from another's.
+  package var respelling: (@Sendable (String) -> String)?
 
   /// Reads lines of a span, a tab and its replacement. Other lines are comments.
   package init(table: String = "") {
@@ -18,11 +20,12 @@ package struct CodeNames: Sendable {
 
   /// Replaces each span between backticks that is in the table as a whole.
   package func applied(to text: String) -> String {
-    guard !replacements.isEmpty, text.utf8.contains(UInt8(ascii: "`")) else { return text }
+    guard !replacements.isEmpty || respelling != nil, text.utf8.contains(UInt8(ascii: "`")) else { return text }
     var pieces = text.utf8.split(separator: UInt8(ascii: "`"), omittingEmptySubsequences: false)
       .map { String(Substring($0)) }
     for index in stride(from: 1, to: pieces.count - 1, by: 2) {
-      pieces[index] = replacements[pieces[index]] ?? pieces[index]
+      let replaced = replacements[pieces[index]] ?? pieces[index]
+      pieces[index] = respelling?(replaced) ?? replaced
     }
     return pieces.joined(separator: "`")
   }

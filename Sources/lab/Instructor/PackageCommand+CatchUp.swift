@@ -13,6 +13,7 @@ import TerminalOutput
 
 extension PackageCommand {
   func writeCatchUp(through name: String) throws {
+    try programming.language?.requireNoBridge(for: "lab package --catch-up")
     let code = try CatchUpCode(through: name, writtenIn: programming.applied)
     let suite = code.suite
     let path = output ?? code.name + ".tar.gz"
@@ -34,7 +35,7 @@ extension PackageCommand {
       "Wrote \(path), with the solution of \(code.stages.joined(separator: ", ")) in \(suite.language.name).")
     Screen.say("\(gradebookPath) records this, so that copies of the code earn no points.")
     if programming.language == nil {
-      for other in suite.languages.dropFirst() {
+      for other in suite.languages.dropFirst() where other.base == nil {
         Screen.say("For \(other.name), repeat this with --\(other.id).")
       }
     }

@@ -14,7 +14,7 @@ extension StartCommand {
     let code = try readCatchUp(file)
     let (suite, stages) = (code.suite, code.stages.joined(separator: ", "))
     guard try week.map(Lab.suite)?.week ?? suite.week == suite.week,
-      programming.language?.id ?? suite.language.id == suite.language.id
+      try programming.language?.id ?? suite.language.id == suite.language.id
     else {
       throw UsageError(
         "\(file) is for \(suite.week) in \(suite.language.name). Ask your instructor for the right file")

@@ -28,7 +28,10 @@ struct StartCommand: ParsableCommand {
       "Unpack your instructor's solution of the first stages beside your own work.", valueName: "file"),
     completion: .file())
   var catchUp: String?
-  @OptionGroup var programming: LanguageOption
+  @OptionGroup var languageFlags: LanguageOption
+  @Flag(help: "Use any other language, for practice. See: lab read json-protocol") var other: Bool = false
+
+  var programming: LanguageOption { get throws { try languageFlags.including(other: other) } }
 
   func run() throws {
     try Lab.refuseInHunt()
@@ -63,7 +66,7 @@ struct StartCommand: ParsableCommand {
     let course = try Lab.openCourse()
     let suite = try Lab.suite(in: course, named: wanted.week)
     for line in report + (lost?.commands ?? []) { Screen.say(line) }
-    if programming.language == nil, isNew {
+    if try programming.language == nil, isNew {
       for line in languageNotes(on: suite) { Screen.say(line) }
     }
     try prepare(suite, in: course)
@@ -113,7 +116,7 @@ struct StartCommand: ParsableCommand {
 
   /// Names a new week's programming language, which no flag selected, if the student may have wanted another one.
   private func languageNotes(on suite: Suite) -> [Text] {
-    let (week, name) = (suite.week, suite.language.name)
+    let (week, name) = (suite.week, suite.language.title)
     guard suite.language.id != ProgrammingLanguages.standard.id || (try? suite.language.tools()) == nil else {
       return []
     }

@@ -19,8 +19,8 @@ class Codec:
         self, kind: Any, function: str, *, is_result: bool = False, form: Format | None = None
     ) -> None:
         self._kind = kind
-        self._format = form or format_of(kind)
-        self._wire = self._format.wire
+        self.format = form or format_of(kind)
+        self._wire = self.format.wire
         self._function = function
         self._is_result = is_result
 
@@ -43,7 +43,7 @@ class Codec:
 
     def error(self, value: object) -> _errors.NodeError:
         """Names the innermost part of a value that cannot be written."""
-        path, expected, part = _mismatch(self._format, value)
+        path, expected, part = _mismatch(self.format, value)
         if path:
             return _errors.wrong_field(self._function, type(value).__name__ + path, expected, part)
         if isinstance(value, type) and value in members(self._kind) and not self._is_result:

@@ -27,13 +27,21 @@ class Via(NamedTuple):
     to_wire: Callable[[Any], Any]
     from_wire: Callable[[Any], Any]
     name: str | None = None
+    # What `labschema` makes of it. Without one, the type has no JSON form.
+    shape: tuple[Any, ...] = ()
 
 
 UInt64: TypeAlias = Annotated[int, Marker.UNSIGNED]
 """An integer from 0 to 2**64 - 1."""
 NodeOrZero: TypeAlias = Annotated[
     NodeId | None,
-    Via(int, NODE_NUMBERS.__getitem__, (None, *NODE_NAMES[1:]).__getitem__, "NodeId | None"),
+    Via(
+        int,
+        NODE_NUMBERS.__getitem__,
+        (None, *NODE_NAMES[1:]).__getitem__,
+        "NodeId | None",
+        shape=("node_or_zero",),
+    ),
 ]
 """An optional node, which is written as 0 if there is none."""
 

@@ -18,6 +18,9 @@ class Format(NamedTuple):
     wire: object
     # Each part of a value: what it adds to the value's path, its format, and the part.
     parts: Callable[[Any], Iterable[tuple[str, Any, Any]]] = lambda _: ()
+    # The same format as data, for `labschema`: a name and its arguments. A format that converts
+    # values with a function has none.
+    shape: tuple[Any, ...] = ()
 
 
 WRITE_ERRORS = (TypeError, KeyError, AttributeError, OverflowError, ValueError)
@@ -29,12 +32,12 @@ def _looked_up(wire: object, table: Mapping[Any, Any], from_wire: Callable[[Any]
 
 _NODES = {name: number for name, number in NODE_NUMBERS.items() if name}
 
-INTEGER = Format("int from -2**63 to 2**63 - 1", _wire.INTEGER)
-UNSIGNED = Format("int from 0 to 2**64 - 1", _wire.UNSIGNED)
-BOOL = Format("bool", _looked_up(_wire.BYTE, {False: 0, True: 1}, bool))
-TEXT = Format("str", _wire.TEXT)
-BYTES = Format("bytes", _wire.BYTES)
-NODE = Format("NodeId", _looked_up(_wire.INTEGER, _NODES, NODE_NAMES.__getitem__))
+INTEGER = Format("int from -2**63 to 2**63 - 1", _wire.INTEGER, shape=("integer",))
+UNSIGNED = Format("int from 0 to 2**64 - 1", _wire.UNSIGNED, shape=("unsigned",))
+BOOL = Format("bool", _looked_up(_wire.BYTE, {False: 0, True: 1}, bool), shape=("bool",))
+TEXT = Format("str", _wire.TEXT, shape=("text",))
+BYTES = Format("bytes", _wire.BYTES, shape=("bytes",))
+NODE = Format("NodeId", _looked_up(_wire.INTEGER, _NODES, NODE_NAMES.__getitem__), shape=("node",))
 
 
 def _tag_format(tags: Iterable[int | str]) -> object:
@@ -44,11 +47,13 @@ def _tag_format(tags: Iterable[int | str]) -> object:
 def enumeration(kind: type[Enum]) -> Format:
     cases = {member.value: member for member in kind}
     tags = {member: member.value for member in kind}
-    return Format(kind.__name__, _looked_up(_tag_format(cases), tags, cases.__getitem__))
+    wire = _looked_up(_tag_format(cases), tags, cases.__getitem__)
+    return Format(kind.__name__, wire, shape=("enumeration", kind))
 
 
 def optional(inner: Format) -> Format:
-    return Format(f"{inner.name} | None", make_format(Kind.OPTIONAL, [inner.wire]), inner.parts)
+    wire = make_format(Kind.OPTIONAL, [inner.wire])
+    return Format(f"{inner.name} | None", wire, inner.parts, ("optional", inner))
 
 
 def _elements(values: Any) -> tuple[Any, ...]:
@@ -64,7 +69,7 @@ def sequence(make: Callable[[Any], Any], element: Format, is_terminated: bool) -
 
     kind = Kind.TERMINATED if is_terminated else Kind.COUNTED
     wire = make_format(kind, [element.wire], _elements, make)
-    return Format(f"list[{element.name}]", wire, parts)
+    return Format(f"list[{element.name}]", wire, parts, ("sequence", element, is_terminated))
 
 
 def mapping(key: Format, value: Format) -> Format:
@@ -75,7 +80,7 @@ def mapping(key: Format, value: Format) -> Format:
 
     pairs = sequence(list, fixed_tuple([key, value]), False)
     wire = make_format(Kind.CONVERTED, [pairs.wire], lambda values: sorted(values.items()), dict)
-    return Format(f"dict[{key.name}, {value.name}]", wire, parts)
+    return Format(f"dict[{key.name}, {value.name}]", wire, parts, ("mapping", key, value))
 
 
 def fixed_tuple(fields: list[Format]) -> Format:
@@ -97,7 +102,7 @@ def record(kind: type, fields: dict[str, Format]) -> Format:
     sets_slots = "__slots__" in vars(kind) and not hasattr(kind, "__post_init__")
     wires = [field.wire for field in fields.values()]
     wire = make_format(Kind.RECORD, wires, kind, None if sets_slots else create)
-    return Format(kind.__name__, wire, parts)
+    return Format(kind.__name__, wire, parts, ("record", kind, fields))
 
 
 class _Tags(dict[type, int | str]):
@@ -118,13 +123,14 @@ def union(cases: dict[type, tuple[int | str, Format]]) -> Format:
         " | ".join(case.name for case in formats.values()),
         make_format(Kind.UNION, [_tag_format(formats)], tags, wires),
         lambda value: formats[tags[type(value)]].parts(value),
+        ("union", cases),
     )
 
 
 def framed(inner: Format) -> Format:
-    return inner._replace(wire=make_format(Kind.FRAMED, [inner.wire]))
+    return inner._replace(wire=make_format(Kind.FRAMED, [inner.wire]), shape=("framed", inner))
 
 
 def converted(name: str, via: Via, inner: Format, parts: Callable[[Any], Any]) -> Format:
     wire = make_format(Kind.CONVERTED, [inner.wire], via.to_wire, via.from_wire)
-    return Format(via.name or name, wire, parts)
+    return Format(via.name or name, wire, parts, via.shape)

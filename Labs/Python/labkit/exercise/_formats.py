@@ -23,10 +23,12 @@ _FLOAT_BITS = Via(
     int,
     lambda value: int.from_bytes(struct.pack(">d", _finite(value)), "big"),
     lambda bits: _finite(struct.unpack(">d", bits.to_bytes(8, "big"))[0]),
+    shape=("float",),
 )
 _FLOAT = formats.converted("a finite float", _FLOAT_BITS, formats.UNSIGNED, lambda _: ())
 
-OWN_VALUE = formats.converted("Any", Via(bytes, encode, decode), formats.BYTES, lambda _: ())
+_OWN_BYTES = Via(bytes, encode, decode, shape=("any",))
+OWN_VALUE = formats.converted("Any", _OWN_BYTES, formats.BYTES, lambda _: ())
 """A field of type `Any` in the student's process. Elsewhere, it stays `formats.BYTES`."""
 
 

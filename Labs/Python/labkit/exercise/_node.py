@@ -59,7 +59,7 @@ class Codecs:
                 union |= kind
             plain = Codec(union, function, form=form)
             # Unlike `formats.framed`, this refuses bytes after the last field.
-            via = Via(bytes, plain.write, plain.read)
+            via = Via(bytes, plain.write, plain.read, shape=("framed", form))
             framed = formats.converted(form.name, via, formats.BYTES, form.parts)
             return Codec(union, function, form=framed) if is_framed else plain
 
@@ -102,6 +102,7 @@ class ExerciseNode(Node[Any, Any, Any, Any]):
         replies = {request: members(reply) for request, reply in (requests or {}).items()}
         cls._declaration = Declaration(replies, tuple(outputs), tuple(messages))
         codecs = Codecs(cls._declaration, OWN_VALUE)
+        parts = vars(codecs).items()
         cls._contract = Contract(
             codecs.request.read,
             codecs.request.write,
@@ -111,6 +112,7 @@ class ExerciseNode(Node[Any, Any, Any, Any]):
             has_status=False,
             read_message=partial(_read_message, codecs),
             write_message=partial(_write_message, codecs),
+            codecs={part: codec for part, codec in parts if isinstance(codec, Codec)},
         )
 
     def timer_fired(self, timer: Any, context: ExerciseContext) -> None:

@@ -23,9 +23,10 @@ class Done:
 
 @dataclass(frozen=True, slots=True)
 class Swapped:
-    """The reply to `CompareAndSet`. Any true value counts as True."""
+    """The reply to `CompareAndSet`."""
 
-    succeeded: Annotated[bool, Via(bool, bool, bool)]
+    # Any true value counts as True.
+    succeeded: Annotated[bool, Via(bool, bool, bool, shape=("bool",))]
 
 
 @dataclass(frozen=True, slots=True)

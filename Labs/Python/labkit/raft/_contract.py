@@ -1,76 +1,23 @@
 """Week 1's values in lab's wire format."""
 
-from __future__ import annotations
-
-from dataclasses import dataclass, replace
-from typing import Any, TypeAlias
+from dataclasses import replace
+from typing import Any
 
 from labkit import _errors
 from labkit._contract import FIELD_ERRORS, NODE, NODE_SET, check_entry, derive, status_fields
 from labkit._native import write_claims
-from labkit._schema import Codec, UInt64, Via, represent, tags
+from labkit._schema import tags
 from labkit._values import EntryMark
-from labkit.raft._types import (
-    Applied,
-    Command,
-    RaftOutput,
-    RaftReply,
-    RaftRequest,
-    RaftStatus,
-    Restored,
-)
+from labkit.raft._types import RaftOutput, RaftReply, RaftRequest, RaftStatus
 
-
-@dataclass(slots=True)
-class _AppliedNothing:
-    index: int
-    term: int
-
-
-@dataclass(slots=True)
-class _AppliedCommand:
-    index: int
-    term: int
-    id: UInt64
-
-
-@dataclass(slots=True)
-class _AppliedPayload:
-    index: int
-    term: int
-    id: UInt64
-    payload: bytes
-
-
-def _to_wire(output: Any) -> Any:
-    if not isinstance(output, Applied):
-        return output
-    if output.command is None:
-        return _AppliedNothing(output.index, output.term)
-    if output.command.payload:
-        return _AppliedPayload(output.index, output.term, output.command.id, output.command.payload)
-    return _AppliedCommand(output.index, output.term, output.command.id)
-
-
-def _from_wire(output: _WireOutput) -> RaftOutput:
-    if isinstance(output, Restored):
-        return output
-    if isinstance(output, _AppliedPayload):
-        return Applied(output.index, output.term, Command(output.id, output.payload))
-    command = Command(output.id) if isinstance(output, _AppliedCommand) else None
-    return Applied(output.index, output.term, command)
-
-
-_WireOutput: TypeAlias = _AppliedNothing | _AppliedCommand | Restored | _AppliedPayload
 tags(RaftRequest, 1)
 tags(RaftReply, 1)
-tags(_WireOutput, 1)
-represent(RaftOutput, Via(_WireOutput, _to_wire, _from_wire))
-
+tags(RaftOutput, 1)
 
 _FIELDS = status_fields(RaftStatus, vote=NODE, leader=NODE, members=NODE_SET)
 _NO_ENTRY = EntryMark(0, 0)
-_STATUS = Codec(RaftStatus, "status()", is_result=True)
+_DERIVED = derive(RaftRequest, RaftReply, RaftOutput, RaftStatus)
+_STATUS = _DERIVED.codecs["status"]
 
 
 def _claims(node: Any) -> None:
@@ -89,4 +36,4 @@ def _claims(node: Any) -> None:
         raise _STATUS.error(status) from None
 
 
-CONTRACT = replace(derive(RaftRequest, RaftReply, RaftOutput), claims=_claims, has_status=True)
+CONTRACT = replace(_DERIVED, claims=_claims)

@@ -10,6 +10,9 @@ import Platform
 /// as in `<!-- python: None -->`, so that a Markdown viewer shows the file as Swift's page.
 /// Text in `<!-- lab: … -->` is for every language, but not for a viewer: a link to a diagram, which `lab` has to draw first.
 /// Code spans are then replaced from the language's `names.tsv`.
+///
+/// A language with a base, such as Go, has the base's sections too, except where one of its own follows directly. Its
+/// `names.tsv` lists the base's spans that its `spelling` gets wrong. Its own sections are left as they are.
 package struct PageRenderer: Sendable {
   /// The table's file in a language's starter.
   static let namesFile: String = "names.tsv"
@@ -20,31 +23,46 @@ package struct PageRenderer: Sendable {
   /// Marks a section like a language's id, but is never left out.
   private static let everyLanguage: String = "lab"
 
-  private let languageID: String
+  private let language: any ProgrammingLanguage
   fileprivate let names: CodeNames
 
   /// Renders for the suite's language. `folder` is the week's folder among the course's files.
   package init(_ suite: Suite, folder: URL) {
-    let table = suite.codeFolder(in: folder).appendingPathComponent(Self.namesFile)
-    languageID = suite.language.id
-    names = CodeNames(table: (try? String(contentsOf: table, encoding: .utf8)) ?? "")
+    func table(of language: any ProgrammingLanguage) -> CodeNames {
+      let file = suite.written(in: language).codeFolder(in: folder).appendingPathComponent(Self.namesFile)
+      return CodeNames(table: (try? String(contentsOf: file, encoding: .utf8)) ?? "")
+    }
+    language = suite.language
+    var names = table(of: language.base ?? language)
+    if language.base != nil {
+      names.respelling = { [language, exceptions = table(of: language).replacements] span in
+        // A fenced block is no span.
+        exceptions[span] ?? (span.hasSuffix("\n") ? span : language.spelling(ofBaseSpan: span))
+      }
+    }
+    self.names = names
   }
 
   /// Renders a page that belongs to no week.
-  package init(_ language: any ProgrammingLanguage) { (languageID, names) = (language.id, CodeNames()) }
+  package init(_ language: any ProgrammingLanguage) {
+    self.language = language
+    names = CodeNames()
+  }
 
   /// The page as a student reads it. A marker without its partner stays visible, so that no text is lost.
   package func render(_ page: String) -> String {
     let unmarked = page.pieces(around: Self.solutionMarker + "\n").joined()
-    return names.applied(
-      to: (ProgrammingLanguages.all.map(\.id) + [Self.everyLanguage]).reduce(unmarked, resolving))
+    let ids = ProgrammingLanguages.all.map(\.id) + [ProgrammingLanguages.other.id, Self.everyLanguage]
+    guard language.base != nil else { return names.applied(to: ids.reduce(unmarked) { resolving($0, sectionsOf: $1) }) }
+    let shared = ids.filter { $0 != language.id }.reduce(unmarked) { resolving($0, sectionsOf: $1) }
+    return resolving(shared, sectionsOf: language.id, outside: names.applied)
   }
 
-  private func resolving(_ page: String, sectionsOf id: String) -> String {
+  private func resolving(_ page: String, sectionsOf id: String, outside convert: (String) -> String = \.self) -> String {
     let isVisible = id == ProgrammingLanguages.standard.id
     let (opening, closing) = isVisible ? ("<!-- \(id) -->", "<!-- /\(id) -->") : ("<!-- \(id):", "-->")
     let pieces = page.pieces(around: opening)
-    return pieces.dropFirst().reduce(into: pieces[0]) { result, piece in
+    return pieces.dropFirst().reduce(into: convert(pieces[0])) { result, piece in
       guard let end = piece.range(of: closing) else {
         result += opening + piece
         return
@@ -56,8 +74,9 @@ package struct PageRenderer: Sendable {
       } else if !isVisible {
         section = section.dropFirst().dropLast()
       }
-      if id == languageID || id == Self.everyLanguage { result += section }
-      result += rest
+      let isBorrowed = id == language.base?.id && !rest.hasPrefix("<!-- \(language.id):")
+      if id == language.id || id == Self.everyLanguage || isBorrowed { result += section }
+      result += convert(String(rest))
     }
   }
 }
@@ -70,6 +89,8 @@ extension Suite {
 
   /// Its `essays`, with the introduction to Swift replaced by this language's.
   public var essaysInLanguage: [String] {
-    essays.map { $0 == ProgrammingLanguages.standard.id ? language.id : $0 }
+    // They describe the languages' libraries. The manual has the protocol.
+    guard language.id != ProgrammingLanguages.other.id else { return [] }
+    return essays.map { $0 == ProgrammingLanguages.standard.id ? language.id : $0 }
   }
 }

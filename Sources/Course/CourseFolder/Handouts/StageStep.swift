@@ -77,7 +77,7 @@ extension StageStep.Check {
       let names = words.filter { !$0.hasPrefix(rewritePrefix) }
       let rewrites = Set(
         words.filter { $0.hasPrefix(rewritePrefix) }.map { String($0.dropFirst(rewritePrefix.count)) })
-      let prefix = suite.language.id + ":"
+      let prefix = (suite.language.base ?? suite.language).id + ":"
       switch (row.cells[1], names.first { $0.hasPrefix(prefix) }) {
       case ("test", let name?): return (.visibleTest(String(name.dropFirst(prefix.count))), rewrites)
       case ("scripted", _): return (.scripted(try suite.selection(names).flatMap(\.scenarios)), rewrites)

@@ -1,5 +1,6 @@
 import Foundation
 import Platform
+import Runner
 
 /// An exercise's checks and provided nodes, which are in Python whatever language the student uses.
 package enum CheckProgram {
@@ -17,17 +18,23 @@ package enum CheckProgram {
     try SourceFiles.digest(in: PythonLanguage.sources())
   }
 
-  /// Starts the process that answers `lab`'s questions. It runs as the user, and never imports a student's code.
-  package static func start() throws -> ChildProcess {
+  /// How to start an interpreter that has labkit, for code that is not a student's.
+  static func launch() throws -> ProgramLaunch {
     var launch = try PythonLanguage().launch(
       engine: EngineLibrary.fileOutsideCourse.get(), usesRandomHashing: false)
     launch.environment["PYTHONPATH"] = try PythonLanguage.sources().path
     // Compiling the libraries would be half of each start, and their own folder may be read-only.
     let version = String(try PythonLanguage.sourcesDigest.get(), radix: 16)
     if let cache = InstallLayout.cacheFolder("checks/bytecode-" + version) {
-      launch.interpreter.removeAll { $0 == "-B" }
+      launch.host = .interpreter(launch.interpreter.filter { $0 != "-B" })
       launch.environment["PYTHONPYCACHEPREFIX"] = cache.path
     }
+    return launch
+  }
+
+  /// Starts the process that answers `lab`'s questions. It runs as the user, and never imports a student's code.
+  package static func start() throws -> ChildProcess {
+    let launch = try launch()
     var limits = ChildProcess.Limits()
     // The process limits each check itself, so that it can name the line.
     limits.handlerCPUMilliseconds = .max

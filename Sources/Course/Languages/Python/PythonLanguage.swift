@@ -78,7 +78,7 @@ struct PythonLanguage: ProgrammingLanguage {
     }
     // -I would ignore PYTHONHASHSEED.
     return ProgramLaunch(
-      interpreter: [interpreter.executable, "-S", "-B"], environment: environment,
+      host: .interpreter([interpreter.executable, "-S", "-B"]), environment: environment,
       mounts: libraries + [interpreter.executable, engineFolder])
   }
 

@@ -3,7 +3,7 @@ import Localization
 
 extension SwiftLanguage {
   func runVisibleTest(
-    _ name: String, of week: any WeekPackage, in course: any Workspace, recordingTo file: URL?
+    _ name: String, of week: any WeekPackage, in course: any Workspace, program: () throws -> String, recordingTo file: URL?
   ) throws
     -> VisibleTestResult
   {
@@ -30,7 +30,7 @@ extension SwiftLanguage {
       ?? .unfinished
   }
 
-  func command(forVisibleTest name: String) -> String {
+  func command(forVisibleTest name: String) -> String? {
     ["swift", "test", "--filter", name].joined(separator: " ")
   }
 }

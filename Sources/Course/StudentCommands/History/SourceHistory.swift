@@ -31,7 +31,7 @@ package struct SourceHistory {
   /// The code and the tests as they are now, by their paths. Throws a `UsageError` if they are too large to store.
   package func presentFiles() throws -> [String: Data] {
     guard FileManager.default.fileExists(atPath: folder.path) else { return [:] }
-    let paths = try SourceFiles.all(in: folder.resolvingSymlinksInPath()).filter(Self.isCode)
+    let paths = Self.code(among: try SourceFiles.all(in: folder.resolvingSymlinksInPath()))
     let sizes = try paths.map {
       (path: $0, bytes: try FileStatus(atPath: folder.appendingPathComponent($0).path).size)
     }
@@ -58,7 +58,9 @@ package struct SourceHistory {
 
   /// The code and the tests of a unit's starter, by their paths.
   package static func starterFiles(of suite: Suite) throws -> [String: Data] {
-    try Starter(suite).files.filter { isCode($0.name) }.reduce(into: [:]) { $0[$1.name] = $1.contents }
+    let files = try Starter(suite).files
+    let paths = code(among: files.map(\.name).filter { !$0.hasPrefix(".") })
+    return files.filter { paths.contains($0.name) }.reduce(into: [:]) { $0[$1.name] = $1.contents }
   }
 
   /// The version from which one file is restored: the latest that has it if it is missing, and else the last pass.
@@ -70,6 +72,11 @@ package struct SourceHistory {
     guard let latest = try versions.first(where: { try store.sourceSizes(of: $0)[path, default: 0] > 0 })
     else { throw UsageError("no stored version has the file \(Screen.harmless(shownPath(path)))") }
     return latest
+  }
+
+  private static func code(among paths: [String]) -> [String] {
+    let isOther = ProgrammingLanguages.otherMarkers.allSatisfy(paths.contains)
+    return paths.filter(isOther ? ProgrammingLanguages.other.layout.isSource : isCode)
   }
 
   /// In any programming language, because a version can be older than a change of the language.

@@ -1,3 +1,4 @@
+import Builds
 import CourseFolder
 import Curriculum
 import Languages
@@ -84,7 +85,7 @@ package struct StepChecker {
       return try (sample(step) ?? runAllSeeds(of: step)).map(Failure.scenario)
     }
     try willCheck()
-    switch try suite.language.runVisibleTest(name, of: suite, in: course, recordingTo: nil) {
+    switch try WeekBuild(suite, in: course).runVisibleTest(name) {
     case .passed:
       passedSteps.insert(step.number)
       return nil
@@ -92,7 +93,7 @@ package struct StepChecker {
     case .failed(let message): return .visibleTest(name: name, message: message)
     case .unexpected(let message, let place):
       let translated = try TestMessages(course.language).translated(message)
-      return .visibleTest(name: name, message: Text(verbatim: "\(translated) (\(place))"))
+      return .visibleTest(name: name, message: Text(verbatim: place.map { "\(translated) (\($0))" } ?? translated))
     }
   }
 

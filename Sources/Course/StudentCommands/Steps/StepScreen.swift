@@ -121,9 +121,10 @@ struct StepScreen {
     } else {
       say(Screen.harmless(verdict(failure)).localized, maxLines: 18)
     }
-    guard case .visibleTest(let name, _) = failure else { return }
+    guard case .visibleTest(let name, _) = failure, let command = suite.language.command(forVisibleTest: name)
+    else { return }
     Screen.say("To run this test with your prints, in \(suite.week)/:")
-    Screen.say(verbatim: "  " + suite.language.command(forVisibleTest: name))
+    Screen.say(verbatim: "  " + command)
   }
 
   func show(_ failure: BuildFailure) {

@@ -50,7 +50,7 @@ struct VisibleTestReplay {
   private func record() throws -> WorldRecording? {
     let file = course.hidden.appendingPathComponent("recording-\(UUID())")
     defer { try? FileManager.default.removeItem(at: file) }
-    _ = try suite.language.runVisibleTest(name, of: suite, in: course, recordingTo: file)
+    _ = try WeekBuild(suite, in: course).runVisibleTest(name, recordingTo: file)
     return try? WorldRecording(Array(Data(contentsOf: file)))
   }
 

@@ -30,6 +30,8 @@ public enum SubmissionRefusal: Error, Sendable, Equatable, TextConvertible {
   case severalLanguages([String])
   /// Work in a programming language that the course's settings exclude.
   case excludedLanguage(String, folder: String, accepted: [String])
+  /// Work that only the student's own commands can build and run.
+  case otherLanguage(script: String)
   /// Code that would be a program of its own where a module is expected.
   case entryPoints([EntryPoint])
   /// It is a submission for another week.
@@ -91,6 +93,8 @@ public enum SubmissionRefusal: Error, Sendable, Equatable, TextConvertible {
       "has work in more than one programming language: \(folders.joined(separator: ", ")). Keep only the folder to be graded"
     case .excludedLanguage(let language, let folder, let accepted):
       "has \(language) code in \(folder), but the course accepts only \(Self.either(accepted)) for this week"
+    case .otherLanguage(let script):
+      "runs with its own command, in \(script). That is only for practice: the grader never runs a student's commands, and builds only Swift, Python and Go"
     case .entryPoints(let places):
       "defines a program entry point, which is not allowed in the week's modules:\n"
         + places.map { place -> Text in "  \(place)" }.joined(by: "\n")

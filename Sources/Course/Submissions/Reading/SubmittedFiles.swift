@@ -53,7 +53,7 @@ struct SubmissionIntake {
     }
     guard let last = name.parts.last else { return false }
     if takesCodeAlone && kind == .file && ProgrammingLanguages.of(source: last) == nil
-      && last != SubmissionForm.fileName
+      && last != SubmissionForm.fileName && !ProgrammingLanguages.otherMarkers.contains(last)
     {
       return false
     }

@@ -186,7 +186,7 @@ public struct SuiteRunner: Sendable {
     let pool = ProcessPool(
       program: bestProgram, runtime: runtime, usesRandomHashing: usesRandomHashing, worker: worker)
     pool.isSandboxed = mode.isSandboxed
-    pool.forks = mode.hasFreshBoots
+    pool.hasFreshBoots = mode.hasFreshBoots
     pool.zygotes = mode.secret == nil ? zygotes : nil
     return pool
   }

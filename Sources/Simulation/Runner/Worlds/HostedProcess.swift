@@ -40,34 +40,43 @@ public final class HostedProcess {
   private var lookups: [String]?
   /// Why LabKit is about to trap.
   private var trapReason: Text?
+  /// The event that the bridge's child has not answered, or has answered wrongly.
+  private var exchange: LineExchange?
   /// Nil unless the program previews its trace.
   var previewed: PreviewedTrace?
   private let process: ChildProcess
   /// In a sandbox, `process` is bubblewrap, and the program is its child.
   private var programPID: Int32
   /// Whether every boot of a node has a process of its own.
+  private let hasFreshBoots: Bool
+  /// Whether the program forks for that. A bridge starts a new child instead.
   let forks: Bool
+  private let isBridge: Bool
   public private(set) var programs: [String] = []
 
   /// - Parameters:
   ///   - isSandboxed: whether the program is kept from everything but `lab`.
-  ///   - forks: whether every boot of a node has a process of its own.
+  ///   - hasFreshBoots: whether every boot of a node has a process of its own.
   ///   - variables: what it finds in its environment beside the usual.
   ///   - previewsTrace: whether a world in it sends its newest records before each handler.
   ///   - zygotes: where an interpreter outside a sandbox is forked from, and `zygoteNumber` from which of them.
   public init(
     program: String, runtime: any ProgramRuntime, variables: [String: String] = [:],
     usesRandomHashing: Bool = false,
-    tunables: String? = nil, launcher: [String] = [], isSandboxed: Bool = false, forks: Bool = false,
+    tunables: String? = nil, launcher: [String] = [], isSandboxed: Bool = false, hasFreshBoots: Bool = false,
     scrutiny: Scrutiny = .none, previewsTrace: Bool = false, zygotes: Zygotes? = nil, zygoteNumber: Int = 0
   ) throws {
-    self.forks = forks
+    self.hasFreshBoots = hasFreshBoots
     self.scrutiny = scrutiny
     self.runtime = runtime
     let launch = try runtime.launch(program, isSandboxed: isSandboxed, usesRandomHashing: usesRandomHashing)
-    isInterpreted = !launch.interpreter.isEmpty
+    isInterpreted = launch.host == .interpreter(launch.interpreter)
+    isBridge = launch.host == .bridge(launch.interpreter)
+    forks = hasFreshBoots && !isBridge
     var environment = launch.environment
-    if !isSandboxed { environment["PATH"] = "/usr/bin:/bin" }
+    if !isSandboxed, environment["PATH"] == nil { environment["PATH"] = "/usr/bin:/bin" }
+    if isBridge, hasFreshBoots { environment["LAB_FRESH_BOOTS"] = "1" }
+    if isBridge, isSandboxed { environment["LAB_CONFINED"] = "1" }
     // With LD_BIND_NOW, symbols are resolved once before the forks instead of in each boot.
     if forks { environment.merge(["LAB_FORKS": "1", "LD_BIND_NOW": "1"]) { $1 } }
     environment["LAB_TEMPLATES"] = "1"
@@ -81,6 +90,7 @@ public final class HostedProcess {
       previewed = PreviewedTrace()
     }
     var (limits, prints) = (ChildProcess.Limits(), PrintDestination.nowhere)
+    limits.countsDescendants = isBridge
     switch scrutiny {
     case .none: break
     case .logging: prints = .withErrors
@@ -99,7 +109,8 @@ public final class HostedProcess {
       environment["LAB_HOSTED"] = "1"
       var sandbox = Sandbox.forNode(program: program, environment: environment, mounts: launch.mounts)
       sandbox.limits.processorSeconds *= runtime.processorTimeFactor
-      sandbox.isForInterpreter = isInterpreted
+      if isInterpreted { sandbox.profile = .interpreter }
+      if isBridge { sandbox.adaptToBridge() }
       process = try ChildProcess(
         executable: Sandbox.nodeProgram, interpreter: launch.interpreter, environment: [:], limits: limits,
         in: sandbox, forkRequests: forkRequests, prints: prints)
@@ -131,7 +142,7 @@ public final class HostedProcess {
 
   /// Processor time that the program has used.
   package var processorSeconds: Double {
-    forks ? ProcessorTime.seconds(withChildrenOf: programPID) : ProcessorTime.seconds(of: programPID)
+    forks || isBridge ? ProcessorTime.seconds(withChildrenOf: programPID) : ProcessorTime.seconds(of: programPID)
   }
 
   /// Frames in both directions, and their bytes.
@@ -202,14 +213,16 @@ public final class HostedProcess {
         message: "not implemented yet: \(function), \(runtime.sourceFolder + file.english):\(line)")
     case UncaughtException.frameTag:
       throw try UncaughtException(frame: frame, sourceFolder: runtime.sourceFolder)
-        .trouble(place, isInHandler: isInHandler, reason: trapReason)
+        .trouble(place, isInHandler: isInHandler, reason: trapReason.map { exchange?.explained($0) ?? $0 })
     case HostAnswer.trouble.rawValue:
       var reader = WireReader(frame)
       _ = try reader.byte()
       throw ProgramTrouble(
         outcome: .labError,
         message: "the program could not continue: \(ProgramMessage.argument(try reader.raw()))")
-    default: return frame
+    default:
+      exchange = nil
+      return frame
     }
   }
 
@@ -246,6 +259,9 @@ public final class HostedProcess {
     case (ProgramMessage.warningTag, .inspection) where warnings.count < Self.maxWarningsPerHandler:
       guard let warning = ProgramMessage.text(in: frame) else { return false }
       warnings.append(warning)
+      return true
+    case (LineExchange.frameTag, _) where isBridge:
+      exchange = try LineExchange(frame: frame)
       return true
     case (ProgramMessage.trapTag, _) where trapReason == nil:
       trapReason = ProgramMessage.text(in: frame)
@@ -298,9 +314,21 @@ public final class HostedProcess {
   }
 
   private func explained(_ trouble: ChildProcess.Trouble) -> ProgramTrouble {
+    switch (trouble, exchange) {
+    case (.ended(.exited(LineExchange.codeOfKilledChild)), .some):
+      return explainedInGeneral(.ended(.signaled(Signal.kill.number)))
+    case (.ended(.exited(let code)), let exchange?):
+      let report = runtime.crash(printed: process.printedText, signal: 0, reason: nil)
+      return exchange.exit(code: code, place, report: report)
+    case (.waiting, let exchange?): return exchange.silence(place, diagnosis: runningCalls)
+    default: return explainedInGeneral(trouble)
+    }
+  }
+
+  private func explainedInGeneral(_ trouble: ChildProcess.Trouble) -> ProgramTrouble {
     switch trouble {
     // In grading, the program's own memory limit ends it first. So the machine, or the job's limit, was too small.
-    case .ended(.signaled(Signal.kill.number)) where forks:
+    case .ended(.signaled(Signal.kill.number)) where hasFreshBoots:
       return ProgramTrouble(
         outcome: .labError,
         message: "the process was killed (signal 9), perhaps because the system ran out of memory")
@@ -315,8 +343,8 @@ public final class HostedProcess {
         ProgramMessage.argument(ArraySlice($0.utf8))
       }
       return ProgramTrouble(
-        // An interpreter runs none of the student's code before it connects.
-        outcome: isInterpreted ? .labError : .exited,
+        // An interpreter runs none of the student's code before it connects, and a bridge reports its child's end.
+        outcome: isInterpreted || isBridge ? .labError : .exited,
         message: lastLine.map { "the program could not start: \($0)" }
           ?? "the program exited with code \(code) \(place)")
     case .ended(.exited(let code)):

@@ -11,7 +11,7 @@ public final class ProcessPool {
   let worker: Int
   var isSandboxed = false
   /// Whether every boot of a node has a process of its own.
-  var forks = false
+  var hasFreshBoots = false
   var scrutiny = HostedProcess.Scrutiny.none
   /// Whether the trace is to include the event in whose handler a program ends. It costs a frame per handler.
   var previewsTrace: Bool = false
@@ -43,7 +43,7 @@ public final class ProcessPool {
         try HostedProcess(
           program: program, runtime: runtime, usesRandomHashing: usesRandomHashing || areScattered,
           tunables: tunables,
-          isSandboxed: isSandboxed, forks: forks, scrutiny: scrutiny, previewsTrace: previewsTrace,
+          isSandboxed: isSandboxed, hasFreshBoots: hasFreshBoots, scrutiny: scrutiny, previewsTrace: previewsTrace,
           zygotes: zygotes, zygoteNumber: zygoteNumber))
     }
     return self[keyPath: list]

@@ -25,15 +25,30 @@ public protocol ProgramRuntime: Sendable {
 
 /// How a program is started.
 public struct ProgramLaunch: Sendable {
-  /// The interpreter and its arguments; empty for an executable.
-  package var interpreter: [String] = []
+  /// What speaks the node protocol for a program, with the words before the program's path.
+  package enum Host: Sendable, Equatable {
+    case itself
+    case interpreter([String])
+    /// It starts the program as its child.
+    case bridge([String])
+  }
+
+  package var host: Host
   package var environment: [String: String]
   /// The files and folders that it needs in a sandbox.
   var mounts: [String]
 
+  /// The words before the program's path.
+  package var interpreter: [String] {
+    switch host {
+    case .itself: []
+    case .interpreter(let words), .bridge(let words): words
+    }
+  }
+
   /// Describes how a program is started.
-  package init(interpreter: [String] = [], environment: [String: String], mounts: [String]) {
-    self.interpreter = interpreter
+  package init(host: Host = .itself, environment: [String: String], mounts: [String]) {
+    self.host = host
     self.environment = environment
     self.mounts = mounts
   }

@@ -9,7 +9,7 @@ public struct StudentCall: Sendable, Equatable {
   /// The source line, if the program has reported it.
   fileprivate var code: String = ""
 
-  private static let maxShown: Int = 4
+  package static let maxShown: Int = 4
 
   /// Creates a call of a function at a place.
   package init(function: String, place: String) {
@@ -18,7 +18,7 @@ public struct StudentCall: Sendable, Equatable {
   }
 
   /// The first calls of a stack, each on a line of its own above its code.
-  static func list(_ stack: [StudentCall], limit: Int = maxShown) -> Text {
+  package static func list(_ stack: [StudentCall], limit: Int = maxShown) -> Text {
     let lines = stack.prefix(limit).flatMap {
       ["  \($0.function), \($0.place)"] + ($0.code.isEmpty ? [] : ["    " + $0.code])
     }

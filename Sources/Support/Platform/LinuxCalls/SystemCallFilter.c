@@ -9,6 +9,7 @@
 #include <sched.h>
 #include <stddef.h>
 #include <sys/mman.h>
+#include <sys/prctl.h>
 #include <sys/syscall.h>
 #include <unistd.h>
 
@@ -32,6 +33,14 @@ static const int node_calls[] = {
 #if defined(__x86_64__)
     SYS_access, SYS_open, SYS_stat, SYS_lstat, SYS_readlink, SYS_poll, SYS_arch_prctl, SYS_getrlimit,
     SYS_setrlimit, SYS_time,
+#endif
+};
+
+// What the bridge needs for its child, and Go's runtime for its timers. A child's pipes are its own, and end with its boot.
+static const int bridge_calls[] = {
+    SYS_pipe2, SYS_dup3, SYS_epoll_create1, SYS_epoll_ctl, SYS_epoll_pwait, SYS_eventfd2, SYS_restart_syscall,
+#if defined(__x86_64__)
+    SYS_dup2,
 #endif
 };
 
@@ -87,7 +96,27 @@ static void refuse_new_namespaces(struct program *program) {
   add(program, (struct sock_filter)BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_ERRNO | ENOSYS));
 }
 
-int lab_system_call_filter(int is_for_builds, int is_for_interpreter) {
+static void allow_all(struct program *program, const int *calls, size_t count) {
+  for (size_t index = 0; index < count; index++) {
+    unless_equal(program, (unsigned)calls[index], 1);
+    add(program, (struct sock_filter)ALLOW);
+  }
+}
+
+// The sandbox's own filter has already refused other architectures, and every other call that makes a process.
+int lab_forbid_processes(void) {
+  struct program program = {.count = 0};
+  add(&program, (struct sock_filter)DATA(nr));
+  unless_equal(&program, SYS_clone, 3);
+  add(&program, (struct sock_filter)DATA(args));
+  add(&program, (struct sock_filter)BPF_JUMP(BPF_JMP | BPF_JSET | BPF_K, CLONE_THREAD, 1, 0));
+  add(&program, (struct sock_filter)REFUSE);
+  add(&program, (struct sock_filter)ALLOW);
+  struct sock_fprog filter = {.len = (unsigned short)program.count, .filter = program.steps};
+  return prctl(PR_SET_SECCOMP, SECCOMP_MODE_FILTER, &filter);
+}
+
+int lab_system_call_filter(lab_profile profile) {
 #ifndef LAB_AUDIT_ARCHITECTURE
   errno = ENOSYS;
   return -1;
@@ -104,24 +133,26 @@ int lab_system_call_filter(int is_for_builds, int is_for_interpreter) {
   add(&program, (struct sock_filter)REFUSE);
 #endif
   refuse_new_namespaces(&program);
-  if (is_for_builds) {
+  if (profile == lab_profile_build) {
     for (size_t index = 0; index < COUNT(refused_build_calls); index++) {
       unless_equal(&program, (unsigned)refused_build_calls[index], 1);
       add(&program, (struct sock_filter)REFUSE);
     }
     add(&program, (struct sock_filter)ALLOW);
   } else {
-    for (size_t index = 0; index < COUNT(node_calls); index++) {
-      unless_equal(&program, (unsigned)node_calls[index], 1);
-      add(&program, (struct sock_filter)ALLOW);
+    allow_all(&program, node_calls, COUNT(node_calls));
+    const int interpreter_calls[] = {SYS_getdents64};
+    if (profile == lab_profile_interpreter) allow_all(&program, interpreter_calls, COUNT(interpreter_calls));
+    if (profile == lab_profile_bridge) {
+      allow_all(&program, bridge_calls, COUNT(bridge_calls));
+      const unsigned filter_calls[] = {PR_SET_SECCOMP};
+      allow_where(&program, SYS_prctl, 0, filter_calls, COUNT(filter_calls));
     }
-    if (is_for_interpreter) {
-      unless_equal(&program, SYS_getdents64, 1);
-      add(&program, (struct sock_filter)ALLOW);
-    }
-    // A pipe's size and flags belong to all who hold it, the processes of later boots among them.
-    const unsigned descriptor_calls[] = {F_DUPFD, F_DUPFD_CLOEXEC, F_GETFD, F_SETFD, F_GETFL};
-    allow_where(&program, SYS_fcntl, 1, descriptor_calls, COUNT(descriptor_calls));
+    // A pipe's size and flags belong to all who hold it, the processes of later boots among them. So only a bridge, whose
+    // child has pipes of its own, gets the last of these.
+    const unsigned descriptor_calls[] = {F_DUPFD, F_DUPFD_CLOEXEC, F_GETFD, F_SETFD, F_GETFL, F_SETFL};
+    size_t descriptor_count = COUNT(descriptor_calls) - (profile == lab_profile_bridge ? 0 : 1);
+    allow_where(&program, SYS_fcntl, 1, descriptor_calls, descriptor_count);
     const unsigned terminal_calls[] = {TCGETS};
     allow_where(&program, SYS_ioctl, 1, terminal_calls, COUNT(terminal_calls));
     // Limits of another process would be inherited by those that it starts.

@@ -39,6 +39,8 @@ public final class ChildProcess {
     public var residentBytes = 1 << 30
     public var outputBytes = 16 << 20
     public var silenceMilliseconds = 60_000
+    /// Whether the processes that it starts count towards these limits.
+    public var countsDescendants: Bool = false
     public init() {}
   }
 
@@ -369,10 +371,10 @@ public final class ChildProcess {
 
   /// Processor time used so far, and whether the process lies asleep, as `/proc` has it.
   private func processorUse() -> (milliseconds: Int, isAsleep: Bool) {
-    guard forkServer != nil else { return Self.processorUse(of: pid) }
+    guard forkServer != nil || limits.countsDescendants else { return Self.processorUse(of: pid) }
     // The node is the last of them: the others start it, and answer `lab` now and then.
     let members = ProcessTree.members(under: pid)
-    let uses = (members.count > 2 ? Array(members.suffix(1)) : members).map(Self.processorUse)
+    let uses = (members.count > 2 && forkServer != nil ? Array(members.suffix(1)) : members).map(Self.processorUse)
     return (uses.reduce(0) { $0 + $1.milliseconds }, uses.allSatisfy(\.isAsleep))
   }
 
@@ -388,7 +390,8 @@ public final class ChildProcess {
   }
 
   private func residentBytes() -> Int {
-    forkServer == nil ? ProcessTree.residentBytes(of: pid) : ProcessTree.residentBytes(under: pid)
+    let isAlone = forkServer == nil && !limits.countsDescendants
+    return isAlone ? ProcessTree.residentBytes(of: pid) : ProcessTree.residentBytes(under: pid)
   }
 
   // MARK: What it printed

@@ -83,7 +83,7 @@ public struct BoundedTool {
       mounts: [
         Sandbox.Mount(source: "/usr", target: "/usr"),
         Sandbox.Mount(source: folder.path, target: Self.place, isWritable: true),
-      ], environment: environment, isForBuilds: true, scratchFolder: Self.place)
+      ], environment: environment, profile: .build, scratchFolder: Self.place)
     let filter = try sandbox.makeFilter()
     defer { close(filter) }
     return try ProcessStart.start(

@@ -30,6 +30,16 @@ public struct Sandbox: Sendable {
       openFiles: 4_096)
   }
 
+  /// What runs in a sandbox, which decides the system calls that it may make.
+  package enum Profile: Sendable {
+    case node
+    /// A node that may also list folders, as an interpreter does to find its modules.
+    case interpreter
+    /// The bridge, whose child may start threads.
+    case bridge
+    case build
+  }
+
   /// What is seen inside under a path, beside the system's libraries.
   struct Mount: Sendable {
     var source: String
@@ -40,9 +50,7 @@ public struct Sandbox: Sendable {
   package var limits: Limits
   var mounts: [Mount]
   package let environment: [String: String]
-  let isForBuilds: Bool
-  /// Whether a node may also list folders, as an interpreter does to find its modules.
-  package var isForInterpreter: Bool = false
+  package var profile: Profile
   /// A writable folder, as seen inside, for temporary files where bubblewrap cannot limit a folder in memory.
   var scratchFolder: String?
 
@@ -56,8 +64,19 @@ public struct Sandbox: Sendable {
     -> Sandbox
   {
     let mounts = [Mount(source: program, target: nodeProgram)] + paths.map { Mount(source: $0, target: $0) }
-    return Sandbox(limits: .node, mounts: mounts, environment: environment, isForBuilds: false)
+    return Sandbox(limits: .node, mounts: mounts, environment: environment, profile: .node)
   }
+
+  /// Makes a node's sandbox one for the bridge and its child.
+  package mutating func adaptToBridge() {
+    profile = .bridge
+    // Go's runtime reserves over half a gigabyte of addresses that it never uses. lab watches the memory in use.
+    limits.memoryBytes *= 4
+    // One bridge serves all boots of a submission's node. lab limits the time of each handler and each scenario.
+    limits.processorSeconds = 24 * 3_600
+  }
+
+  private var isForBuilds: Bool { profile == .build }
 
   /// For a compiler that works in one folder, which is seen as `place`: what was built there can be moved elsewhere and back.
   ///
@@ -71,7 +90,7 @@ public struct Sandbox: Sendable {
     mounts.append(Mount(source: folder.path, target: place, isWritable: true))
     let environment = ["PATH": "\(root)/bin:/usr/bin:/bin", "HOME": "/tmp", "LANG": "C.UTF-8"]
     return Sandbox(
-      limits: .build, mounts: mounts, environment: environment, isForBuilds: true,
+      limits: .build, mounts: mounts, environment: environment, profile: .build,
       scratchFolder: "\(place)/\(scratch)")
   }
 
@@ -149,7 +168,14 @@ public struct Sandbox: Sendable {
 
   /// The filter of system calls, as an open file.
   func makeFilter() throws(SandboxError) -> Int32 {
-    let filter = lab_system_call_filter(isForBuilds ? 1 : 0, isForInterpreter ? 1 : 0)
+    let calls: lab_profile =
+      switch profile {
+      case .node: lab_profile_node
+      case .interpreter: lab_profile_interpreter
+      case .bridge: lab_profile_bridge
+      case .build: lab_profile_build
+      }
+    let filter = lab_system_call_filter(calls)
     guard filter >= 0 else {
       throw .refused("no filter of system calls: \(String(cString: strerror(errno)))")
     }

@@ -24,13 +24,13 @@ struct SampleTestTests {
     let course = try Course.containing(term.folder)
     let name = try testName(of: suite, in: term)
 
-    let onStarter = try suite.language.runVisibleTest(name, of: suite, in: course, recordingTo: nil)
+    let onStarter = try WeekBuild(suite, in: course).runVisibleTest(name)
     guard case .failed(let text) = onStarter else { throw Unexpected(result: onStarter) }
     #expect(text.english.contains("not implemented"))
 
     let solution = suite.solutionFolder(in: LabProcess.repository).path
     try #require(try LabProcess.shell("cp -R '\(solution)/.' \(exercise)", in: term.folder).status == 0)
-    let onSolution = try suite.language.runVisibleTest(name, of: suite, in: course, recordingTo: nil)
+    let onSolution = try WeekBuild(suite, in: course).runVisibleTest(name)
     guard case .passed = onSolution else { throw Unexpected(result: onSolution) }
   }
 

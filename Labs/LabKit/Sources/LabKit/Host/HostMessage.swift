@@ -7,20 +7,24 @@
 #endif
 
 /// One of LabKit's own messages to the student. It keeps its template and arguments, so that `lab` can translate it.
-struct HostMessage: ExpressibleByStringInterpolation {
-  struct StringInterpolation: StringInterpolationProtocol {
+@_spi(Foreign) public struct HostMessage: ExpressibleByStringInterpolation, Error {
+  /// The parts of a message.
+  public struct StringInterpolation: StringInterpolationProtocol, Sendable {
     var english: String = ""
     var template: String = ""
     var arguments: [String] = []
 
-    init(literalCapacity: Int, interpolationCount: Int) {}
+    /// Starts an empty message.
+    public init(literalCapacity: Int, interpolationCount: Int) {}
 
-    mutating func appendLiteral(_ literal: String) {
+    /// Adds to the template.
+    public mutating func appendLiteral(_ literal: String) {
       english += literal
       template += literal
     }
 
-    mutating func appendInterpolation<Value>(_ value: Value) {
+    /// Adds an argument.
+    public mutating func appendInterpolation<Value>(_ value: Value) {
       let argument = String(describing: value)
       english += argument
       template += "{\(arguments.count)}"
@@ -29,18 +33,21 @@ struct HostMessage: ExpressibleByStringInterpolation {
   }
 
   /// Why a message is sent. The raw value is its frame's tag.
-  enum Purpose: UInt8 {
+  public enum Purpose: UInt8 {
     case trap = 31
     case warning = 32
   }
 
   private var parts: StringInterpolation = StringInterpolation(literalCapacity: 0, interpolationCount: 0)
 
-  var english: String { parts.english }
+  /// The message without a translation.
+  public var english: String { parts.english }
 
-  init(stringLiteral literal: String) { parts.appendLiteral(literal) }
+  /// Creates a message without arguments.
+  public init(stringLiteral literal: String) { parts.appendLiteral(literal) }
 
-  init(stringInterpolation: StringInterpolation) { parts = stringInterpolation }
+  /// Creates a message with arguments.
+  public init(stringInterpolation: StringInterpolation) { parts = stringInterpolation }
 
   func write(as purpose: Purpose, to frame: inout WireWriter) {
     frame.byte(purpose.rawValue)
@@ -50,7 +57,7 @@ struct HostMessage: ExpressibleByStringInterpolation {
   }
 
   /// Does nothing unless `lab` started the program and accepts templates.
-  func send(as purpose: Purpose) {
+  public func send(as purpose: Purpose) {
     guard getenv("LAB_HOSTED") != nil, getenv("LAB_TEMPLATES") != nil else { return }
     var output = PipeOutput()
     output.writeFrame { write(as: purpose, to: &$0) }

@@ -46,10 +46,24 @@ int lab_fix_addresses(void);
 /// Gives the calling thread that setting again; does nothing for -1.
 void lab_restore_addresses(int before);
 
+/// What runs in a sandbox.
+typedef enum {
+  /// A compiled node.
+  lab_profile_node,
+  /// A node whose interpreter also lists folders, to find its modules.
+  lab_profile_interpreter,
+  /// The bridge with its child, whose runtime has threads.
+  lab_profile_bridge,
+  /// A compiler.
+  lab_profile_build,
+} lab_profile;
+
 /// A program for the kernel that decides which system calls a sandbox may make, as an open file that other programs do not
-/// inherit: with 0 what a node needs, with 1 what builds need. Returns -1 with errno where there is none for this processor.
-/// With `is_for_interpreter`, a node may also do what an interpreter needs to import modules.
-int lab_system_call_filter(int is_for_builds, int is_for_interpreter);
+/// inherit. Returns -1 with errno where there is none for this processor.
+int lab_system_call_filter(lab_profile profile);
+
+/// In a sandbox, lets this process start only threads from now on. Returns 0, or -1 with errno.
+int lab_forbid_processes(void);
 
 /// Whether this process can start a child in a new user namespace, or enter one itself.
 int lab_can_make_user_namespace(void);
@@ -65,3 +79,36 @@ void lab_share_processors(int process);
 
 /// Sends one message with copies of some descriptors over a Unix socket. Returns its length, or -1 with errno.
 long lab_send_with_descriptors(int socket, const void *bytes, long length, const int *descriptors, int count);
+
+/// The bridge's child, and the bridge's ends of its pipes.
+typedef struct {
+  int process, input, output, errors;
+  /// When it is closed, the kernel kills the child and all that it has started.
+  int lifeline;
+} lab_node;
+
+/// What a wait for the child has found.
+typedef struct {
+  int has_output, has_errors, has_timed_out;
+} lab_node_readiness;
+
+/// Sets up the bridge's signals and descriptors, before its first child.
+void lab_prepare_bridge(void);
+
+/// Starts a program. With `is_confined`, it may start no process. Returns 0, or -1 with errno.
+int lab_start_node(const char *program, int is_confined, lab_node *node);
+
+/// Waits until the child has written something, or with `is_sending`, until it can take more input.
+lab_node_readiness lab_wait_for_node(const lab_node *node, int is_sending, int milliseconds);
+
+/// Stops reading the child's standard error, which it has closed.
+void lab_close_node_errors(lab_node *node);
+
+/// Whether the child has ended, and if so, the code that a shell would report.
+int lab_has_node_ended(lab_node *node, int *code);
+
+/// Kills the child, waits for its end, and closes its pipes.
+void lab_end_node(lab_node *node);
+
+/// Writes to standard output's stream, which tells the engine that the program has printed.
+void lab_print_bytes(const void *bytes, long count);

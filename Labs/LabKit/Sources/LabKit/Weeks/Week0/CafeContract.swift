@@ -10,16 +10,23 @@ public enum CafeRequest: WireValue {
   /// Writes the wire format.
   public func write(to writer: inout WireWriter) {
     switch self {
-    case .echo(let text): writer.coded(["echo", text])
-    case .order(let item): writer.coded(["order", item])
-    case .listOrders: writer.coded([String]())
+    case .echo(let text):
+      writer.byte(0)
+      writer.text(text)
+    case .order(let item):
+      writer.byte(1)
+      writer.text(item)
+    case .listOrders: writer.byte(2)
     }
   }
 
   /// Reads the wire format.
   public init(from reader: inout WireReader) throws(WireError) {
-    let parts: [String] = try reader.coded()
-    self = parts.count < 2 ? .listOrders : parts[0] == "echo" ? .echo(parts[1]) : .order(parts[1])
+    switch try reader.byte() {
+    case 0: self = .echo(try reader.text())
+    case 1: self = .order(try reader.text())
+    default: self = .listOrders
+    }
   }
 }
 

@@ -92,36 +92,28 @@ public enum RaftOutput: WireValue {
 
   public func write(to writer: inout WireWriter) {
     switch self {
-    case .applied(let index, let term, let command?) where !command.payload.isEmpty:
-      writer.byte(4)
+    case .applied(let index, let term, let command):
+      writer.byte(1)
       writer.integer(index)
       writer.integer(term)
+      writer.byte(command == nil ? 0 : 1)
+      guard let command else { return }
       writer.unsigned(command.id)
       writer.raw(command.payload)
-    case .applied(let index, let term, let command):
-      writer.byte(command == nil ? 1 : 2)
-      writer.integer(index)
-      writer.integer(term)
-      if let command { writer.unsigned(command.id) }
     case .restored(let index, let snapshot):
-      writer.byte(3)
+      writer.byte(2)
       writer.integer(index)
       writer.raw(snapshot)
     }
   }
 
   public init(from reader: inout WireReader) throws(WireError) {
-    let tag = try reader.byte()
-    switch tag {
-    case 1, 2:
+    switch try reader.byte() {
+    case 1:
       self = .applied(
         index: try reader.integer(), term: try reader.integer(),
-        command: tag == 1 ? nil : Command(id: try reader.unsigned()))
-    case 3: self = .restored(index: try reader.integer(), snapshot: try reader.array())
-    case 4:
-      self = .applied(
-        index: try reader.integer(), term: try reader.integer(),
-        command: Command(id: try reader.unsigned(), payload: try reader.array()))
+        command: try reader.byte() == 0 ? nil : Command(id: reader.unsigned(), payload: reader.array()))
+    case 2: self = .restored(index: try reader.integer(), snapshot: try reader.array())
     default: throw .malformed(what: "an unknown output", offset: reader.offset)
     }
   }
