@@ -6,17 +6,17 @@ import (
 	"node/internal/contract"
 )
 
+// saved is what the server persists, as one value.
+type saved struct {
+	orders  []string
+	numbers map[int]int
+}
+
 // A Server echoes texts, and keeps the list of orders.
 type Server struct {
 	// The items that were ordered, oldest first.
 	orders []string
 	// The number that each processed order was given, by its id.
-	numbers map[int]int
-}
-
-// saved is what the server persists, as one value.
-type saved struct {
-	orders  []string
 	numbers map[int]int
 }
 
