@@ -163,7 +163,8 @@ func (e *encoder) list(value reflect.Value, depth int) {
 func (e *encoder) entries(value reflect.Value, depth int) {
 	keys := value.MapKeys()
 	slices.SortFunc(keys, ordered.Compare)
-	if hasTextKeys(value.Type()) {
+	// In a description, an object would be taken for a struct.
+	if hasTextKeys(value.Type()) && !(e.isDescription && len(keys) > 0) {
 		e.raw("{")
 		for _, key := range keys {
 			if key.CanInt() {

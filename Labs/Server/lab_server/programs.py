@@ -21,10 +21,11 @@ PACKAGES = [
 SCRIPTS = ["bashrc", "jupyterhub_config.py", "language_server.py", "start-course", "start-jupyter"]
 
 
-def install_packages() -> None:
-    query = ["dpkg-query", "--show", "--showformat=${db:Status-Status} ${Package}\n", *PACKAGES]
+def install_packages(classroom: Classroom) -> None:
+    packages = PACKAGES + (["golang-go"] if "go" in classroom.weeks.values() else [])
+    query = ["dpkg-query", "--show", "--showformat=${db:Status-Status} ${Package}\n", *packages]
     listed = subprocess.run(query, capture_output=True, text=True).stdout.splitlines()
-    missing = [package for package in PACKAGES if f"installed {package}" not in listed]
+    missing = [package for package in packages if f"installed {package}" not in listed]
     if not missing:
         return
     print("Installing Debian's packages:", *missing)

@@ -86,7 +86,7 @@ def install(arguments: argparse.Namespace) -> None:
     machine.require_host_name(options)
     machine.require_free_ports(options, previous)
 
-    programs.install_packages()
+    programs.install_packages(classroom)
     if programs.install_jupyter(SOURCE, classroom):
         RESTART_FILE.touch()
     if programs.install_scripts(SOURCE):
@@ -141,7 +141,7 @@ def report(classroom: Classroom, options: Options) -> None:
         print("You use an HTTP proxy. To let participants use it too, add --proxy URL.")
     print(f"Each home has {options.home_mib} MiB. To enlarge them, add --disk MIB.")
     if not options.swift:
-        print("There is no Swift here, so participants can use only Python.")
+        print("There is no Swift here, so participants cannot use it.")
     if not layout.has_systemd():
         print("There is no systemd here, so memory is limited per process, not per participant.")
         print("Run setup again after a reboot.")

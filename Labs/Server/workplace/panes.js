@@ -5,7 +5,7 @@ const MIN_TALL_WINDOW_PX = 800;
 const WEEK = "course/week0";
 const HANDOUTS = { en: "README.md", ko: "README.ko.md" };
 // The file of the handout's first step, in each programming language.
-const SOURCES = ["src/cafe/server.py", "Sources/Cafe/Server.swift"];
+const SOURCES = ["src/cafe/server.py", "Sources/Cafe/Server.swift", "internal/cafe/server.go"];
 
 export async function arrangePanes(app, documents, opener, terminals, language) {
   const widgets = () => [...app.shell.widgets("main")];

@@ -1,6 +1,7 @@
 import Builds
 import CourseFolder
 import Foundation
+import Languages
 import Platform
 
 /// The one file that `lab` is installed from: the program with its libraries and the course files. Only the instructor's has the solutions.
@@ -10,7 +11,7 @@ package struct InstallArchive {
 
   /// What it contains.
   package let tree: InstallTree
-  private var container: ContainerDefinition.Contents = .swiftAndPython
+  private var container: ContainerDefinition.Contents = ContainerDefinition.Contents(for: ProgrammingLanguages.all)
   private var solutions: InstructorFiles?
 
   /// Creates the student archive of what a tree writes. `container` is for its default dev container.
@@ -44,7 +45,7 @@ package struct InstallArchive {
     let layout = InstallLayout(prefix: work.appendingPathComponent(topFolder))
     let requirements = try tree.writeForShipping(to: layout)
     if solutions == nil {
-      for (name, contents) in ["devcontainer": container, "devcontainer-python": .python] {
+      for (name, contents) in ["devcontainer": container, "devcontainer-python": ContainerDefinition.Contents(for: [])] {
         try ContainerDefinition(contents, processors: [tree.processor]).writeMissingFiles(
           to: layout.prefix.appendingPathComponent(name))
       }

@@ -26,8 +26,7 @@ extension FailureStory {
     guard isReplayed, outcome == .failed || outcome == .crashed else { return [walk] }
     // The nearest run that does not fail is the same but for a fault.
     let compare = StoryLine("why:    \(replay.start) --compare, beside the nearest run that does not fail")
-    return (isComparable ? [compare] : []) + [
-      walk, StoryLine("stop:   \(replay.start) --debug, in a debugger"),
-    ]
+    let stop = StoryLine("stop:   \(replay.start) --debug, in a debugger")
+    return (isComparable ? [compare] : []) + [walk] + (picture?.lacksDebugger == true ? [] : [stop])
   }
 }

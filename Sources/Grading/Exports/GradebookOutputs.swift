@@ -190,9 +190,10 @@ package struct GradebookOutputs {
         "This lab may not start on Gradescope's default image, Ubuntu 22.04 for x86-64. " + requirements.text
           + " See --binaries in: lab read gradescope")
     }
-    if autograder.needsSwift(open.settings.settings) {
+    let languages = autograder.languages(under: open.settings.settings)
+    if languages.hasSwift || languages.hasGo {
       Screen.say(
-        "It installs Swift. For a class in Python, set programming_languages: [python] in course.yaml.")
+        "It installs \(languages.names). For a class in Python, set programming_languages: [python] in course.yaml.")
     }
     Screen.say("Pack it, and upload the archive as the assignment's autograder:")
     Screen.say("  (cd \(path.asShellWord) && umask 077 && zip -qr ../\(item.name)-autograder.zip .)")

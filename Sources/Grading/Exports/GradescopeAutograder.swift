@@ -36,9 +36,9 @@ public struct GradescopeAutograder {
     requirements.processor == .amd64 && (requirements.glibcMinor ?? .max) <= 35
   }
 
-  /// Whether one of its weeks may be submitted in Swift.
-  func needsSwift(_ settings: CourseSettings) -> Bool {
-    ContainerDefinition.Contents(for: suites.flatMap(settings.languages)) == .swiftAndPython
+  /// The languages in which its weeks may be submitted.
+  func languages(under settings: CourseSettings) -> ContainerDefinition.Contents {
+    ContainerDefinition.Contents(for: suites.flatMap(settings.languages))
   }
 
   /// Writes the folder, and returns what its `lab` needs. Throws if it is there and is not empty.
@@ -93,6 +93,14 @@ public struct GradescopeAutograder {
     fi
     """
 
+  private static let goSetup: String = """
+    if ! command -v go >/dev/null; then
+      apt-get install -y --no-install-recommends ca-certificates curl
+      curl -fsSL "https://go.dev/dl/go${GO_VERSION:-\(ContainerDefinition.goRelease)}.linux-$(dpkg --print-architecture).tar.gz" |
+        tar -xz -C /usr/local
+    fi
+    """
+
   private func setup(for settings: CourseSettings) -> String {
     let starters = suites.flatMap { suite in
       let name = suite.exercise == nil ? suite.folder : "\(ExerciseFolder.parentName)/\(suite.week)"
@@ -101,6 +109,8 @@ public struct GradescopeAutograder {
         return "lab/share/lab\(starter.path) --week \(suite.week)"
       }
     }
+    let languages = languages(under: settings)
+    let installations = (languages.hasSwift ? [Self.swiftSetup] : []) + (languages.hasGo ? [Self.goSetup] : [])
     let builds = starters.map {
       "grade \($0) || LAB_STUDENT_USER=nobody grade \($0) --unsandboxed"
     }
@@ -116,7 +126,7 @@ public struct GradescopeAutograder {
       export DEBIAN_FRONTEND=noninteractive
       apt-get update
       apt-get install -y --no-install-recommends bubblewrap python3 tzdata
-      \(needsSwift(settings) ? Self.swiftSetup : "")
+      \(installations.joined(separator: "\n"))
       # The course's own files are built now, once, and not for each submission.
       grade() {
         lab/bin/lab grade --seeds 1 --gradebook /tmp/setup.sqlite "$@"

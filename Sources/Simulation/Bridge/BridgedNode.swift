@@ -91,8 +91,8 @@ final class BridgedNode {
     engine.append(entry(at: heldEntries.upperBound - 1))
   }
 
-  /// The clocks are written last, so that the start of a line shows what it is about.
   private func runHandler() -> [Effect] {
+    conversation.shownLength = conversation.event.bytes.count
     conversation.event.literal(",\"uptime_ms\":")
     conversation.event.milliseconds(fromMicroseconds: engine.uptimeMicroseconds)
     conversation.event.literal(",\"wall_ms\":")

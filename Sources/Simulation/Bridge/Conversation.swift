@@ -16,6 +16,8 @@ final class Conversation {
 
   /// The event that is being written, or was sent last.
   var event = JSONWriter()
+  /// Where the event's clocks begin, which would only lengthen a failure's screen.
+  var shownLength: Int?
   private let program: String
   private let isConfined: Bool
   private var process: NodeProcess?
@@ -31,6 +33,7 @@ final class Conversation {
   /// Begins a new event.
   func begin(_ kind: StaticString) {
     event.bytes.removeAll(keepingCapacity: true)
+    shownLength = nil
     event.literal("{\"event\":\"")
     event.literal(kind)
     event.literal("\"")
@@ -79,8 +82,9 @@ final class Conversation {
   }
 
   private func reportExchange() {
+    let shown = shownLength.map { event.bytes[..<$0] + ", …}".utf8 }.map(Array.init) ?? event.bytes
     send(.exchange) { frame in
-      for line in [event.bytes, process?.received ?? []] { frame.raw(line.prefix(Self.maxShownBytes)) }
+      for line in [shown, process?.received ?? []] { frame.raw(line.prefix(Self.maxShownBytes)) }
     }
   }
 

@@ -5,6 +5,7 @@ package enum Description {
   private enum Shape: UInt8 {
     case text = 0
     case list = 1
+    case dictionary = 3
     case record = 4
   }
 
@@ -21,6 +22,19 @@ package enum Description {
     guard depth < maxDepth else { return text("…".utf8, to: &writer) }
     switch value.kind {
     case .null, .bool, .number, .string: text(value.source, to: &writer)
+    case .array where isDictionary(pairs: value):
+      group(.dictionary, "{", "}", to: &writer) { body in
+        for pair in value.parts {
+          for part in [pair["key"], pair["value"]].compactMap(\.self) { write(part, depth: depth + 1, to: &body) }
+        }
+      }
+    case .object where isDictionary(members: value):
+      group(.dictionary, "{", "}", to: &writer) { body in
+        for (key, part) in value.members {
+          text(key.stringBytes ?? [], to: &body)
+          write(part, depth: depth + 1, to: &body)
+        }
+      }
     case .array:
       group(.list, "[", "]", to: &writer) { body in
         for element in value.parts { write(element, depth: depth + 1, to: &body) }
@@ -31,6 +45,17 @@ package enum Description {
       else { return record(value, "{", "}", depth: depth, to: &writer) }
       record(inside, name + "(", ")", depth: depth, to: &writer)
     }
+  }
+
+  /// The protocol's form of a dictionary with any keys.
+  private static func isDictionary(pairs list: JSON) -> Bool {
+    list.parts.contains { _ in true }
+      && list.parts.allSatisfy { $0.members.count { _ in true } == 2 && $0["key"] != nil && $0["value"] != nil }
+  }
+
+  /// Numbers and nodes cannot be the names of fields.
+  private static func isDictionary(members object: JSON) -> Bool {
+    object.members.allSatisfy { key, _ in key.node != nil || key.stringBytes.flatMap { Int(decimal: $0) } != nil }
   }
 
   private static func record(

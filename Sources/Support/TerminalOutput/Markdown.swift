@@ -25,7 +25,7 @@ public struct Markdown {
       endBlock()
       isCode.toggle()
     } else if isCode {
-      lines.append(Screen.harmless(String(line)))
+      lines.append(Screen.harmless(String(line).replacing("\t", with: "    ")))
     } else if line.hasPrefix("|") {
       endParagraph()
       let cells = line.split(separator: "|", omittingEmptySubsequences: false).dropFirst().dropLast()

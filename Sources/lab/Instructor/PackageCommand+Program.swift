@@ -65,9 +65,8 @@ extension PackageCommand {
     let kept = try packing(folder) {
       try DevContainer(contents, trees: trees, in: URL(fileURLWithPath: path)).update()
     }
-    let languages = contents == .python ? "Python" : "Swift and Python"
     Screen.say(
-      "Wrote \(folder), with \(languages), for \(trees.map(\.processor.rawValue).joined(separator: " and "))."
+      "Wrote \(folder), with \(contents.names), for \(trees.map(\.processor.rawValue).joined(separator: " and "))."
     )
     if trees.count == 1 {
       Screen.say("The other processor emulates it. To avoid that, add its archive with --binaries.")

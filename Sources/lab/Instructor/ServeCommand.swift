@@ -131,7 +131,7 @@ struct ServeCommand: ParsableCommand {
     let first = try CatchUpCode(through: stage) { $0 }
     for warning in try open.grades().checkHandOut(of: first.stages, isEarly: early) { Screen.warn(warning) }
     try open.gradebook.recordHandOut(of: first.stages, week: first.suite.week)
-    for language in open.settings.settings.languages(of: first.suite) {
+    for language in open.settings.settings.languages(of: first.suite) where language.base == nil {
       let code = try CatchUpCode(through: stage) { $0.written(in: language) }
       Screen.say(
         "Handed out \(code.stages.joined(separator: ", ")) in \(language.name): \(try folder.handOut(code))")

@@ -57,6 +57,10 @@ struct SubmitCommand: ParsableCommand {
     }
     let suites =
       try item?.weeks.map { try Lab.suite(in: course, named: $0) } ?? [Lab.suite(in: course, named: week)]
+    if let suite = suites.first(where: { $0.language.id == ProgrammingLanguages.other.id }) {
+      let refusal = SubmissionRefusal.otherLanguage(script: suite.language.layout.manifest)
+      throw UsageError(refusal.text(about: "\(suite.week)/") + "\nNothing was packed.")
+    }
     for suite in suites { course.warnIfInCopy(of: suite, from: Lab.currentFolder) }
     let name = item?.name ?? suites[0].week
     let form = FormCheck(

@@ -12,6 +12,7 @@ struct UnitOptions: ParsableArguments {
   enum Language: String, EnumerableFlag {
     case python
     case swift
+    case go
 
     static func help(for value: Language) -> ArgumentHelp? { "Use \(value.rawValue.capitalized)." }
   }
@@ -55,8 +56,8 @@ struct UnitOptions: ParsableArguments {
 
   /// The same for a check of the files that are made from the Swift mutants.
   func swiftWeek() throws -> Suite {
-    guard language != .python else {
-      throw UsageError("this check needs the Swift mutants, so leave out --python")
+    if let language, language != .swift {
+      throw UsageError("this check needs the Swift mutants, so leave out --\(language.rawValue)")
     }
     return try week()
   }

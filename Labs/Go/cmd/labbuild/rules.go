@@ -72,7 +72,7 @@ func (m *module) checkUses(file *ast.File) {
 				m.checkName(node)
 			}
 			if !isInit {
-				for _, target := range assignedBy(node) {
+				for _, target := range m.assignedBy(node) {
 					m.checkAssignment(target)
 				}
 			}
@@ -98,12 +98,18 @@ func (m *module) checkName(name *ast.Ident) {
 	}
 }
 
-func assignedBy(node ast.Node) []ast.Expr {
+func (m *module) assignedBy(node ast.Node) []ast.Expr {
 	switch node := node.(type) {
 	case *ast.AssignStmt:
 		return node.Lhs
 	case *ast.IncDecStmt:
 		return []ast.Expr{node.X}
+	case *ast.CallExpr:
+		if name, isName := node.Fun.(*ast.Ident); isName && len(node.Args) > 0 {
+			if _, isBuiltin := m.info.Uses[name].(*types.Builtin); isBuiltin && (name.Name == "delete" || name.Name == "clear") {
+				return node.Args[:1]
+			}
+		}
 	}
 	return nil
 }

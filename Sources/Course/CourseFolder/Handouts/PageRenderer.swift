@@ -53,8 +53,10 @@ package struct PageRenderer: Sendable {
   package func render(_ page: String) -> String {
     let unmarked = page.pieces(around: Self.solutionMarker + "\n").joined()
     let ids = ProgrammingLanguages.all.map(\.id) + [ProgrammingLanguages.other.id, Self.everyLanguage]
-    guard language.base != nil else { return names.applied(to: ids.reduce(unmarked) { resolving($0, sectionsOf: $1) }) }
-    let shared = ids.filter { $0 != language.id }.reduce(unmarked) { resolving($0, sectionsOf: $1) }
+    guard let base = language.base?.id else { return names.applied(to: ids.reduce(unmarked) { resolving($0, sectionsOf: $1) }) }
+    // The base is last, so that no third language's section is left between it and this language's.
+    let others = ids.filter { ![language.id, base].contains($0) } + [base]
+    let shared = others.reduce(unmarked) { resolving($0, sectionsOf: $1) }
     return resolving(shared, sectionsOf: language.id, outside: names.applied)
   }
 

@@ -4,13 +4,24 @@ import Platform
 
 /// The files that define a dev container. They need a student archive for each processor beside them.
 package struct ContainerDefinition {
-  /// The programming languages in a container.
-  package enum Contents {
-    case python, swiftAndPython
+  /// The programming languages in a container. It always has Python.
+  package struct Contents: Sendable {
+    /// Whether it has Swift's toolchain.
+    package let hasSwift: Bool
+    /// Whether it has Go's.
+    package let hasGo: Bool
 
     /// The smallest container that has these languages.
     package init(for languages: [any ProgrammingLanguage]) {
-      self = languages.contains { $0.id == ProgrammingLanguages.standard.id } ? .swiftAndPython : .python
+      hasSwift = languages.contains { $0.id == ProgrammingLanguages.standard.id }
+      hasGo = languages.contains { $0.id == "go" }
+    }
+
+    /// "Swift, Python and Go"
+    package var names: String {
+      let names = (hasSwift ? ["Swift"] : []) + ["Python"] + (hasGo ? ["Go"] : [])
+      return [names.dropLast().joined(separator: ", "), names.suffix(1).joined()].filter { !$0.isEmpty }
+        .joined(separator: " and ")
     }
   }
 
@@ -18,6 +29,8 @@ package struct ContainerDefinition {
   static let archiveName: String = "lab.tar.gz"
   /// The release that the course is tested with.
   package static let swiftRelease: String = "6.3.1"
+  /// The newest release of Go that the course is tested with.
+  package static let goRelease: String = "1.26.3"
 
   private static let user: String = "student"
 
@@ -56,7 +69,7 @@ package struct ContainerDefinition {
 
   private var image: String {
     // Python's own slim image has no bytecode for the standard library, so each node would start slowly.
-    guard contents == .swiftAndPython else { return "debian:13-slim" }
+    guard contents.hasSwift else { return "debian:13-slim" }
     let system = (try? String(contentsOfFile: "/etc/os-release", encoding: .utf8)) ?? ""
     return Self.swiftImage(release: try? Toolchain.current().release, system: system)
   }
@@ -70,6 +83,9 @@ package struct ContainerDefinition {
         FROM --platform=linux/\(processors[0].dockerName) \(image)
         """
       archive = Self.archiveName
+    }
+    if contents.hasGo {
+      start += "\nCOPY --from=golang:\(Self.goRelease) /usr/local/go /usr/local/go\nENV PATH=/usr/local/go/bin:$PATH"
     }
     return """
       \(start)
@@ -86,8 +102,8 @@ package struct ContainerDefinition {
 
   /// Swift's debugger needs the capability and the relaxed filter. The ports are those of a live cluster.
   private var settings: String {
-    let hasSwift = contents == .swiftAndPython
-    let extensions = ["ms-python.python"] + (hasSwift ? ["swiftlang.swift-vscode"] : [])
+    let hasSwift = contents.hasSwift
+    let extensions = ["ms-python.python"] + (hasSwift ? ["swiftlang.swift-vscode"] : []) + (contents.hasGo ? ["golang.go"] : [])
     let forDebugger = [#""capAdd": ["SYS_PTRACE"]"#, #""securityOpt": ["seccomp=unconfined"]"#]
     let entries = [
       #""name": "Distributed systems lab""#,

@@ -50,10 +50,6 @@ extension BridgedLanguage {
     recordingTo file: URL?
   ) throws -> VisibleTestResult {
     let program = try program()
-    // The test could not tell why a program never answers.
-    do { _ = try HostedProcess(program: program, runtime: self) } catch let trouble as ProgramTrouble {
-      return .failed(trouble.message)
-    }
     let launch = try launch(program, isSandboxed: false, usesRandomHashing: false)
     let python = PythonLanguage()
     let bridge = ["/usr/bin/env"] + launch.environment.map { "\($0)=\($1)" } + launch.interpreter + [program]
@@ -76,10 +72,13 @@ extension BridgedLanguage {
   func isCrashing(printed: String) -> Bool { false }
 
   func studentPlace(_ place: String) -> String? { nil }
-}
 
-/// The last lines of a program's standard error, which is where most runtimes explain a crash.
-func lastLines(of printed: String) -> Text {
-  printed.split(whereSeparator: \.isNewline).suffix(8).map { "  " + Text(fromProgram: String($0)) }
-    .joined(by: "\n")
+  /// The end of a program's standard error, where most runtimes explain a crash. Of an indented stack, it has one line.
+  func lastLines(of printed: String) -> Text {
+    let lines = printed.split(whereSeparator: \.isNewline)
+    let kept = zip([""] + lines, lines).filter { previous, line in
+      previous.first?.isWhitespace != true || line.first?.isWhitespace != true
+    }
+    return kept.suffix(5).map { "  " + Text(fromProgram: String($1)) }.joined(by: "\n")
+  }
 }

@@ -17,10 +17,7 @@ struct OtherLanguage: BridgedLanguage {
   let layout: SourceLayout = SourceLayout(
     subfolder: "Other", sourceFolder: "", testFolder: "tests/", sourceSuffix: "", manifest: runScript,
     generatedFolders: [], programSuffix: ".sh", moduleName: { _ in "" }, entryPointName: { _ in schemaFile },
-    isLeftOut: { path in
-      let parts = path.split(separator: "/")
-      return path.hasSuffix(".md") || parts.count > 1 && (parts[0] == "Handout" || outputFolders.contains(parts[0]))
-    })
+    isLeftOut: isLeftOut)
   let schemaPath: String = schemaFile
   let jplagName: String = "text"
   let terms: (timerHandler: String, unorderedCollection: Text) = ("timer", "a set or dictionary")
@@ -32,6 +29,11 @@ struct OtherLanguage: BridgedLanguage {
 
   /// The files that mark a folder as written in such a language.
   static let markers: [String] = [runScript, schemaFile]
+
+  private static func isLeftOut(_ path: String) -> Bool {
+    let folder = path.split(separator: "/").dropLast().first ?? ""
+    return path.hasPrefix(".") || path.hasSuffix(".md") || folder == "Handout" || outputFolders.contains(folder)
+  }
 
   func tools() -> LanguageTools { LanguageTools(version: "sh", root: URL(fileURLWithPath: "/usr")) }
 
@@ -69,7 +71,12 @@ struct OtherLanguage: BridgedLanguage {
       throw BuildFailure(errors: lines.map { Text(fromProgram: String($0)) }, logFile: job.logFile)
     }
     let script = "#!/bin/sh\ncd \(copy.path.asShellWord) && exec /bin/sh -c \(command.asShellWord) \(Self.runScript)\nexit"
-    return try finishProgram(Data(script.utf8), of: job)
+    let program = try finishProgram(Data(script.utf8), of: job)
+    // Otherwise every run would wait for a program that does not answer at all.
+    do { _ = try HostedProcess(program: program.path, runtime: self) } catch let trouble as ProgramTrouble {
+      throw BuildFailure(errors: [trouble.message])
+    }
+    return program
   }
 
   /// An editor on Windows may have saved the script.

@@ -1,4 +1,5 @@
 import Foundation
+import LabKit
 import Platform
 import Runner
 
@@ -13,9 +14,9 @@ package enum CheckProgram {
   /// The provided nodes.
   package static let providedFile: String = "provided.py"
 
-  /// A digest of the Python libraries, which take part in verdicts and are not in `lab`'s executable.
+  /// A digest of the Python and Go libraries, which take part in verdicts and are not in `lab`'s executable.
   package static func librariesDigest() throws -> UInt64 {
-    try SourceFiles.digest(in: PythonLanguage.sources())
+    try Mixing.combine(PythonLanguage.sourcesDigest.get(), GoLanguage.sourcesDigest.get())
   }
 
   /// How to start an interpreter that has labkit, for code that is not a student's.

@@ -59,7 +59,7 @@ package struct SourceHistory {
   /// The code and the tests of a unit's starter, by their paths.
   package static func starterFiles(of suite: Suite) throws -> [String: Data] {
     let files = try Starter(suite).files
-    let paths = code(among: files.map(\.name).filter { !$0.hasPrefix(".") })
+    let paths = code(among: files.map(\.name))
     return files.filter { paths.contains($0.name) }.reduce(into: [:]) { $0[$1.name] = $1.contents }
   }
 

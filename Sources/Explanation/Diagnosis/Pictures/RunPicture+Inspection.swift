@@ -7,6 +7,7 @@ extension RunPicture {
   private static let maxMessageColumns: Int = 600
 
   mutating func attach(_ inspection: Inspection) {
+    lacksDebugger = inspection.lacksDebugger
     var table = StatementTable()
     for (node, handlers) in Dictionary(grouping: inspection.handlers, by: \.node).sorted(by: {
       $0.key < $1.key

@@ -29,6 +29,8 @@ public struct RunPicture: Codable, Sendable, Hashable {
   public var traffic: [Traffic]?
   /// The student's statements that the events' `lines` refer to; nil if none were recorded.
   public var statements: [ExecutedLines.Statement]?
+  /// True if no debugger can repeat the run.
+  public var lacksDebugger: Bool?
   /// Which fields are counters or timeouts.
   @Unstored package var noise: FieldNoise? = nil
   /// The events by how much they tell about the failure, the most telling first.

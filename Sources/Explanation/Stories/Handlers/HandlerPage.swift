@@ -43,7 +43,8 @@ package struct HandlerPage {
     isFolded =
       listing?.isFolded == true || max(event.fieldChanges.count, event.diskChanges.count) > page.maxChanges
       || event.prints?.count ?? 0 > page.maxPrints
-    lacksCode = listing == nil && handler.runsHandler && picture.isHandledByStudent(handler)
+    let isStudents = handler.runsHandler && picture.isHandledByStudent(handler)
+    lacksCode = listing == nil && isStudents && picture.lacksDebugger != true
     let changed = picture.rankedChanges(of: handler).first?.path.container
     field = picture.subjectField(on: event.node) ?? changed.flatMap { FieldQuery(node: event.node, keys: $0) }
   }

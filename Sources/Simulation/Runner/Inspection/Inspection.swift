@@ -57,6 +57,8 @@ public struct Inspection: Sendable, Codable {
   public var lastInput: InspectedValue?
   /// The lines that the handler that did not return had run; nil if they were not recorded.
   public var lastLines: ExecutedLines?
+  /// True if no debugger can repeat the run, as for a program behind the bridge.
+  public var lacksDebugger: Bool?
 
   /// Creates an empty inspection.
   public init() {}

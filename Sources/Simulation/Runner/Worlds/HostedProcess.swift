@@ -176,6 +176,7 @@ public final class HostedProcess {
     inspection.lastPrints += Inspection.lines(of: bytes, isTruncated: isTruncated)
     inspection.lastWarnings = inspection.lastWarnings ?? distinctWarnings
     inspection.lastInput = inspection.lastInput ?? input
+    if isBridge { inspection.lacksDebugger = true }
     inspection.lastLines = inspection.lastLines ?? executedLines
   }
 

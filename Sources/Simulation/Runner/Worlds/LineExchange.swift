@@ -13,7 +13,9 @@ struct LineExchange {
 
   init(frame: ArraySlice<UInt8>) throws {
     func line(_ bytes: ArraySlice<UInt8>) -> Text {
-      ProgramMessage.argument(bytes.last == UInt8(ascii: "\n") ? bytes.dropLast() : bytes)
+      let text = String(decoding: bytes.last == UInt8(ascii: "\n") ? bytes.dropLast() : bytes, as: UTF8.self)
+      // A screen wraps lines only at spaces.
+      return Text(fromProgram: text.replacing(",\"", with: ", \""))
     }
     var reader = WireReader(frame.dropFirst())
     event = line(try reader.raw())
@@ -39,7 +41,7 @@ struct LineExchange {
     let message: Text =
       answer == nil
       ? "no answer \(place), and the program is waiting. Write one line for every event, and flush standard output."
-      : "the answer \(place) has no newline at its end, and the program is waiting. End the line, and flush standard output."
+      : "no newline after the answer \(place), and the program is waiting. End the line, and flush standard output."
     return ProgramTrouble(outcome: .hung, message: explained(message), diagnosis: diagnosis)
   }
 }

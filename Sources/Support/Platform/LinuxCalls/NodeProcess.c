@@ -19,7 +19,8 @@ enum { MAX_THREADS = 4096 };
 static volatile pid_t running_node = 0;
 
 static void forward_signal(int number) {
-  if (running_node > 0) kill(running_node, number);
+  // In a sandbox, the node has no process group of its own.
+  if (running_node > 0 && kill(-running_node, number) != 0) kill(running_node, number);
 }
 
 void lab_prepare_bridge(void) {
