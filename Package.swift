@@ -328,6 +328,7 @@ let testTargets: [Target] = [
     ]),
   testHelpers("Simulation/CheckerSupport", ["Checkers"], settings: []),
   tests("Simulation/CheckersTests", ["CheckerSupport", "Checkers", "Platform"], settings: optimisedInDebug),
+  tests("Simulation/BridgeTests", ["Bridge", "LabKit", "Languages", "TestSupport", "Weeks"]),
   tests("Simulation/HistoriesTests", ["Checkers", "Histories", "TestSupport"], exclude: ["Formats"]),
   tests(
     "Simulation/RunnerTests",

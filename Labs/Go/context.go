@@ -45,14 +45,6 @@ type Effect struct {
 	After time.Duration
 }
 
-// Record is for your own tests. It calls handlers with the context of a node, and returns the
-// effects that they requested.
-func Record(id NodeID, handlers func(ctx *Context)) []Effect {
-	var effects []Effect
-	handlers(&Context{id: id, random: 1 << 63, emit: func(effect Effect) { effects = append(effects, effect) }})
-	return effects
-}
-
 // ID returns this node's name.
 func (ctx *Context) ID() NodeID { return ctx.id }
 

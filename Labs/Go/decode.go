@@ -50,6 +50,8 @@ func (s *scanner) named() reflect.Value {
 	return value
 }
 
+func (s *scanner) into(pointer any) { s.value(reflect.ValueOf(pointer).Elem()) }
+
 // value reads into a target that has its zero value.
 func (s *scanner) value(target reflect.Value) {
 	start := s.offset

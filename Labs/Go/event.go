@@ -1,58 +1,70 @@
 package labkit
 
 import (
-	"math"
-	"reflect"
+	"strconv"
 	"time"
 )
 
 // An event is one line from lab. `lab read json-protocol` describes its fields.
 type event struct {
-	Kind         string   `json:"event"`
-	Node         NodeID   `json:"node"`
-	Uptime       float64  `json:"uptime_ms"`
-	Wall         float64  `json:"wall_ms"`
-	Random       uint64   `json:"random"`
-	WantsSources bool     `json:"sources"`
-	Program      string   `json:"program"`
-	Members      []NodeID `json:"members"`
-	From         NodeID   `json:"from"`
-	Name         string   `json:"name"`
-	Token        Token    `json:"token"`
-	Index        int      `json:"index"`
-	Snapshot     []byte   `json:"snapshot"`
-	First        int      `json:"first"`
-	Last         int      `json:"last"`
-	body         any
-	disk         Disk
+	kind, program, name string
+	node, from          NodeID
+	members             []NodeID
+	token               Token
+	uptime, wall        time.Duration
+	random              uint64
+	wantsSources        bool
+	index, first, last  int
+	snapshot            []byte
+	body                any
+	disk                Disk
 }
 
+// read avoids reflection for the keys that every event has.
 func (e *event) read(line []byte) {
 	*e = event{}
-	fields := reflect.ValueOf(e).Elem()
-	keys := layoutOf(fields.Type()).keys
 	input := scanner{data: line}
 	input.accept('{')
 	for input.hasMore('}') {
-		switch key := input.key(); string(key) {
+		switch string(input.key()) {
+		case "event":
+			e.kind = string(input.text())
+		case "node":
+			e.node = NodeID(input.text())
+		case "uptime_ms":
+			e.uptime = duration(input.word())
+		case "wall_ms":
+			e.wall = duration(input.word())
+		case "random":
+			e.random, _ = strconv.ParseUint(string(input.word()), 10, 64)
+		case "from":
+			e.from = NodeID(input.text())
 		case "body":
 			e.body = input.named().Interface()
+		case "name":
+			e.name = string(input.text())
+		case "token":
+			e.token = Token(input.text())
+		case "program":
+			e.program = string(input.text())
 		case "disk":
 			e.disk = readDisk(&input)
+		case "members":
+			input.into(&e.members)
+		case "sources":
+			input.into(&e.wantsSources)
+		case "index":
+			input.into(&e.index)
+		case "snapshot":
+			input.into(&e.snapshot)
+		case "first":
+			input.into(&e.first)
+		case "last":
+			input.into(&e.last)
 		default:
-			readField(&input, fields, keys, key)
+			input.skip()
 		}
 	}
-}
-
-func readField(input *scanner, fields reflect.Value, keys []string, key []byte) {
-	for index, known := range keys {
-		if known == string(key) {
-			input.value(fields.Field(index))
-			return
-		}
-	}
-	input.skip()
 }
 
 func readDisk(input *scanner) Disk {
@@ -65,7 +77,16 @@ func readDisk(input *scanner) Disk {
 	return disk
 }
 
-// duration converts milliseconds that are a whole number of microseconds.
-func duration(milliseconds float64) time.Duration {
-	return time.Duration(math.Round(milliseconds*1000)) * time.Microsecond
+// duration reads milliseconds, which lab writes with three decimals.
+func duration(milliseconds []byte) time.Duration {
+	var microseconds time.Duration
+	for _, char := range milliseconds {
+		if char >= '0' {
+			microseconds = 10*microseconds + time.Duration(char-'0')
+		}
+	}
+	if milliseconds[0] == '-' {
+		microseconds = -microseconds
+	}
+	return microseconds * time.Microsecond
 }

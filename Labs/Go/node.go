@@ -4,6 +4,8 @@
 // at a time and take no simulated time, so a node needs no goroutines and no locks.
 package labkit
 
+import "strings"
+
 // NodeID is a node's name: "n1", "n2" and so on. The empty string stands for no node.
 type NodeID string
 
@@ -38,7 +40,9 @@ type NotImplemented struct {
 	Task string
 }
 
-func (missing NotImplemented) Error() string { return "not implemented yet " + missing.Task }
+func (missing NotImplemented) Error() string {
+	return strings.TrimSuffix("not implemented yet: "+missing.Task, ": ")
+}
 
 // An EntryMark is the term and digest of a log entry, which is enough to compare two logs.
 type EntryMark struct {

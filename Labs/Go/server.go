@@ -24,6 +24,7 @@ type server struct {
 // Serve is the main function of your program. It answers each line from lab with one line.
 func Serve(programs map[string]Program) {
 	lab := connect()
+	isServing = true
 	s := &server{programs: programs, nodes: map[NodeID]*hostedNode{}}
 	s.context.emit = s.writeEffect
 	for {
@@ -43,19 +44,19 @@ func (s *server) handle(line []byte) {
 	}()
 	event := &s.event
 	event.read(line)
-	if event.Kind == "start" {
-		created := s.programs[event.Program](event.Node, event.Members)
-		s.nodes[event.Node] = &created
+	if event.kind == "start" {
+		created := s.programs[event.program](event.node, event.members)
+		s.nodes[event.node] = &created
 	}
-	hosted := s.nodes[event.Node]
-	switch event.Kind {
+	hosted := s.nodes[event.node]
+	switch event.kind {
 	case "start", "message", "timer", "request", "compact":
 		s.answer.raw(`"effects":[`)
 		s.callHandler(hosted.node)
 		s.answer.raw("]")
 		s.writeStatus(hosted)
 	case "entries":
-		s.writeLog(hosted.node, event.First, event.Last)
+		s.writeLog(hosted.node, event.first, event.last)
 	case "describe":
 		s.answer.key("state")
 		s.answer.describe(hosted.node)
@@ -64,19 +65,19 @@ func (s *server) handle(line []byte) {
 
 func (s *server) callHandler(node Node) {
 	event, ctx := &s.event, &s.context
-	ctx.id, ctx.random, ctx.embedded = event.Node, event.Random, nil
-	ctx.uptime, ctx.wall = duration(event.Uptime), duration(event.Wall)
-	switch event.Kind {
+	ctx.id, ctx.random, ctx.embedded = event.node, event.random, nil
+	ctx.uptime, ctx.wall = event.uptime, event.wall
+	switch event.kind {
 	case "start":
 		node.Start(ctx, event.disk)
 	case "message":
-		node.Receive(ctx, event.body, event.From)
+		node.Receive(ctx, event.body, event.from)
 	case "timer":
-		node.TimerFired(ctx, event.Name)
+		node.TimerFired(ctx, event.name)
 	case "request":
-		node.Handle(ctx, event.body.(Request), event.Token)
+		node.Handle(ctx, event.body.(Request), event.token)
 	case "compact":
-		node.(Compactor).Compact(ctx, event.Index, event.Snapshot)
+		node.(Compactor).Compact(ctx, event.index, event.snapshot)
 	}
 }
 
@@ -115,7 +116,7 @@ func (s *server) writeEffect(effect Effect) {
 	case OutputEffect:
 		s.writeTyped(value)
 	}
-	if s.event.WantsSources {
+	if s.event.wantsSources {
 		s.writeStack()
 	}
 	answer.raw("}")

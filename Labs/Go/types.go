@@ -7,6 +7,9 @@ import (
 )
 
 var (
+	// Whether lab runs this program.
+	isServing bool
+
 	namesByType = map[reflect.Type]string{}
 	typesByName = map[string]reflect.Type{}
 	layouts     = map[reflect.Type]*layout{}
@@ -39,6 +42,11 @@ func nameOf(kind reflect.Type) string {
 	}
 	if kind.Kind() == reflect.Pointer {
 		panic(fmt.Errorf("cannot send a pointer as a message or in an interface: use %s without &", kind.Elem()))
+	}
+	if !isServing {
+		// Under go test, no build has registered the types, and all nodes are in this process.
+		register(kind, kind.String())
+		return kind.String()
 	}
 	panic(fmt.Errorf("cannot send the type %s: declare a type for it outside any function, without type parameters", kind))
 }

@@ -11,10 +11,7 @@ from labchecks._exercise import Exercise
 from labchecks._files import PRIVATE_FOLDER, FileAccess
 from labkit._errors import MissingHandlerError
 
-_RESERVED = {
-    *("checks", "provided", "programs", "contract", "swift"),
-    *("labkit", "labbuild", "labchecks", "labschema"),
-}
+_RESERVED = {"checks", "provided", "programs", "labkit", "labbuild", "labchecks", "swift"}
 
 
 class _Importer:

@@ -29,7 +29,7 @@ package enum EngineLibrary {
   }
 
   /// What `LAB_ENGINE` is outside a course folder, for a program that needs only labkit's C code.
-  static let fileOutsideCourse: Result<URL, any Error> = Result {
+  package static let fileOutsideCourse: Result<URL, any Error> = Result {
     let installed = InstallLayout.current.libraries.appendingPathComponent(fileName)
     if FileManager.default.fileExists(atPath: installed.path) { return installed }
     struct Cache: Workspace {

@@ -18,6 +18,8 @@ public struct SourceLayout: Sendable {
   package var contractFile: String = "Contract.swift"
   /// The folder of the contract, if that is a package of its own beside the student's.
   package var contractFolder: String?
+  /// The names that the student's module cannot have.
+  package var reservedNames: Set<String> = []
   /// Returns a source file's text for another name of its own module. Swift's files do not mention that name.
   package var renamingModule: @Sendable (_ text: String, _ old: String, _ new: String) -> String = {
     text, _, _ in text

@@ -21,7 +21,9 @@ package enum Description {
   private static func write(_ value: JSON, depth: Int, to writer: inout WireWriter) {
     guard depth < maxDepth else { return text("…".utf8, to: &writer) }
     switch value.kind {
-    case .null, .bool, .number, .string: text(value.source, to: &writer)
+    // As a status shows it, so that a screen does not list the same change twice.
+    case .null: text("none".utf8, to: &writer)
+    case .bool, .number, .string: text(value.source, to: &writer)
     case .array where isDictionary(pairs: value):
       group(.dictionary, "{", "}", to: &writer) { body in
         for pair in value.parts {

@@ -40,7 +40,12 @@ func (m *module) registrations() map[string][]byte {
 	files, isTaken := map[string][]byte{}, map[string]bool{}
 	for _, folder := range folders {
 		checked := m.packages[folder]
-		text := fmt.Appendf(nil, "package %s\nimport labKit \"labkit\"\nvar _ labKit.Node\nfunc init() {\n", checked.Name())
+		text := fmt.Appendf(nil, "package %s\nimport labKit \"labkit\"\n", checked.Name())
+		if folder != contractFolder {
+			// A node gets the contract's values even if it has not used their types yet.
+			text = fmt.Appendf(text, "import _ %q\n", moduleName+"/"+contractFolder)
+		}
+		text = append(text, "var _ labKit.Node\nfunc init() {\n"...)
 		for _, name := range checked.Scope().Names() {
 			if !isSendable(checked.Scope().Lookup(name)) {
 				continue

@@ -6,12 +6,18 @@ import Runner
 /// Nodes in Go. A program is a static executable, which `Labs/Go` serves over JSON lines.
 struct GoLanguage: BridgedLanguage {
   private static let contractFolder: String = "internal/contract/"
+  /// Go's keywords, and the names that the entry point uses.
+  private static let reservedNames: Set<String> = [
+    "break", "case", "chan", "const", "continue", "default", "defer", "else", "fallthrough", "for", "func", "go",
+    "goto", "if", "import", "interface", "map", "package", "range", "return", "select", "struct", "switch", "type",
+    "var", "contract", "init", "main", "string",
+  ]
 
   let name: String = "Go"
   let layout: SourceLayout = SourceLayout(
     subfolder: "Go", sourceFolder: "internal/", testFolder: "tests/", sourceSuffix: ".go", docComment: "//",
     functionKeywords: ["func"], contractFile: "contract.go", contractFolder: contractFolder,
-    renamingModule: renamingPackage, manifest: "go.mod", generatedFolders: [], programSuffix: ".go-node",
+    reservedNames: reservedNames, renamingModule: renamingPackage, manifest: "go.mod", generatedFolders: [], programSuffix: ".go-node",
     moduleName: { $0.lowercased() }, entryPointName: { _ in "programs/" })
   let schemaPath: String = contractFolder + "schema.json"
   let jplagName: String = "go"

@@ -35,6 +35,9 @@ package enum ExerciseTemplate {
       throw UsageError("\(name) is the name of a week or a stage. Choose another name")
     }
     let module = ExerciseFolder.module(of: name)
+    if let language = languages.first(where: { $0.layout.reservedNames.contains(module.lowercased()) }) {
+      throw UsageError("\(name) cannot be the name of a package in \(language.name). Choose another name")
+    }
     func renamed(_ text: String) -> String {
       text.replacing("XA", with: stage).replacing("NewExercise", with: module)
         .replacing("newexercise", with: module.lowercased()).replacing("new-exercise", with: name)

@@ -51,7 +51,7 @@ package struct ExerciseSecrets {
   /// A warning about the files that are neither code, pages, images nor the checks' data, if there are any.
   package var unknownFilesWarning: Text? {
     let endings =
-      [".md", "steps.tsv", "/gitignore"]
+      [".md", "steps.tsv", "/names.tsv", "/gitignore"]
       + ProgrammingLanguages.all.flatMap { [$0.layout.sourceSuffix, $0.layout.manifest] }
     let unknown = handedOut.keys.filter {
       !endings.contains(where: $0.hasSuffix) && !attachments.contains($0)

@@ -40,7 +40,8 @@ extension Verifier {
       for check in [verifyRepetition, verifySmallerRuns, verifyStarter, verifyHandout] {
         try findings.attempt { try check(suite, base) }
       }
-      guard scenarioNames.isEmpty else { continue }
+      // A language with a base has no mutants, variants or shortcuts. Its base's show what the checks catch.
+      guard scenarioNames.isEmpty, suite.language.base == nil else { continue }
       caught.append((suite, try verifyMutants(ofExercise: suite, base, findings)))
       if try !variants(of: suite, allowingNone: true).isEmpty {
         try findings.attempt { try verifyVariants(suite, base) }

@@ -108,8 +108,13 @@ package struct JSON {
   func equals(_ text: String) -> Bool {
     let entry = entry
     guard entry.kind == .string, !entry.hasEscapes else { return string == text }
-    return entry.end - entry.start - 2 == text.utf8.count
-      && text.utf8.elementsEqual(document.bytes[entry.start + 1..<entry.end - 1])
+    guard entry.end - entry.start - 2 == text.utf8.count else { return false }
+    var text = text
+    return text.withUTF8 { expected in
+      document.bytes.withUnsafeBufferPointer { bytes in
+        expected.indices.allSatisfy { expected[$0] == bytes[entry.start + 1 + $0] }
+      }
+    }
   }
 
   package subscript(key: String) -> JSON? { members.first { $0.key.equals(key) }?.value }

@@ -213,8 +213,10 @@ public final class HostedProcess {
         outcome: .notImplemented,
         message: "not implemented yet: \(function), \(runtime.sourceFolder + file.english):\(line)")
     case UncaughtException.frameTag:
-      throw try UncaughtException(frame: frame, sourceFolder: runtime.sourceFolder)
-        .trouble(place, isInHandler: isInHandler, reason: trapReason.map { exchange?.explained($0) ?? $0 })
+      let exception = try UncaughtException(frame: frame, sourceFolder: runtime.sourceFolder)
+      if isBridge, trapReason == nil { throw exception.failure(place) }
+      let reason = trapReason.map { exchange?.explained($0) ?? $0 }
+      throw exception.trouble(place, isInHandler: isInHandler, reason: reason)
     case HostAnswer.trouble.rawValue:
       var reader = WireReader(frame)
       _ = try reader.byte()

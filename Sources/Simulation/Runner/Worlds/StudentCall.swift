@@ -68,4 +68,11 @@ struct UncaughtException {
     }
     return ProgramTrouble(outcome: .crashed, message: message, trapLocation: stack.first?.place)
   }
+
+  /// The same for a program behind the bridge, whose language need not have exceptions.
+  func failure(_ place: Text) -> ProgramTrouble {
+    let calls: [Text] = stack.isEmpty ? [] : ["It was running:\n" + StudentCall.list(stack)]
+    let message: Text = (["the node failed \(place): \(summary)"] + calls).joined(by: "\n")
+    return ProgramTrouble(outcome: .crashed, message: message, trapLocation: stack.first?.place)
+  }
 }
