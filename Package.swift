@@ -309,7 +309,8 @@ let labs: [Target] = [
     name: "CourseFiles", dependencies: ["Platform"], path: "Labs", exclude: ["install", "setup.sh"],
     sources: ["CourseFiles.swift"],
     resources: [
-      .copy("LabKit"), .copy("Python"), .copy("Go"), .copy("Other"), .copy("week0-lost-reply"), .copy("week1-raft"), .copy("week2-store"),
+      .copy("LabKit"), .copy("Python"), .copy("Go"), .copy("Other"), .copy("week0-lost-reply"),
+      .copy("week1-raft"), .copy("week2-store"),
       .copy("week3-events"), .copy("project"), .copy("week4-chaos"), .copy("byzantine-faults"),
       .copy("Manual"), .copy("commit.txt"),
       .copy("Messages"), .copy("Pages"), .copy("Server"), .copy("Wheel"), .copy("exercises"),

@@ -4,6 +4,8 @@ import Testing
 @Suite("The architecture")
 struct LayerTests {
   private static let labKit = "Labs/LabKit/Sources/LabKit"
+  /// It runs in a node's sandbox without Platform, and has the state machine of week 1 for every language behind it.
+  private static let bridge = "Sources/Simulation/Bridge"
 
   @Test func `No generic module names a week, or a type of LabKit that belongs to one`() throws {
     let labKit = try SourceFile.all(in: Self.labKit)
@@ -12,6 +14,7 @@ struct LayerTests {
     let engine = labKit.filter { !$0.path.contains("/Weeks/") }
     let generic = try Module.all.get().filter {
       $0.group != nil && !["lab", "labdev"].contains($0.name) && !$0.path.hasPrefix("Sources/Weeks")
+        && $0.path != Self.bridge
     }
     for files in try generic.map({ try $0.files() }) + [SourceFile.all(in: "Labs/Pages"), engine] {
       for file in files {
@@ -36,7 +39,9 @@ struct LayerTests {
 
   @Test func `Only the languages' folder names a language's type or Python's files`() throws {
     let files = try SourceFile.all(in: "Sources").filter { file in
-      !file.words.isDisjoint(with: ["SwiftLanguage", "PythonLanguage", "PythonInterpreter", "py", "pyz"])
+      !file.words.isDisjoint(with: [
+        "SwiftLanguage", "PythonLanguage", "PythonInterpreter", "GoLanguage", "py", "pyz",
+      ])
     }
     #expect(files.count > 3)
     #expect(files.map(\.path).filter { !$0.hasPrefix("Sources/Course/Languages/") } == [])
@@ -50,7 +55,8 @@ struct LayerTests {
       "isatty", "ioctl", "realpath", "waitpid", "popen", "setenv", "SIGKILL", "SIGSTOP", "SIGINT", "pid_t",
       "O_RDONLY",
     ]
-    for file in try SourceFile.all(in: "Sources") where !file.path.hasPrefix("Sources/Support/Platform/") {
+    for file in try SourceFile.all(in: "Sources")
+    where !["Sources/Support/Platform/", Self.bridge].contains(where: file.path.hasPrefix) {
       #expect(file.words.intersection(calls) == [], "\(file.path)")
       // Foundation's Process hangs where there is no network interface.
       #expect(!file.lines.contains { $0.contains("\"/proc/") || $0.contains(" Process()") }, "\(file.path)")

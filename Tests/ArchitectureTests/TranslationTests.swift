@@ -46,6 +46,7 @@ struct TranslationTests {
     "Sources/Live/Cluster/LiveCluster.swift",
     "Sources/Live/Cluster/Nodes/NodeWorker.swift",
     "Sources/Live/Cluster/Screens",
+    "Sources/Simulation/Bridge/HostMessage+Answers.swift",
     "Sources/Simulation/Checkers",
     "Sources/Simulation/ModelChecker",
     "Sources/Simulation/Runner",

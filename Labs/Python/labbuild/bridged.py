@@ -196,7 +196,7 @@ class _StandIn(Node[Any, Any, Any, Any]):
 def _stand_ins(
     make: Callable[[NodeId, list[NodeId]], Any], command: list[str]
 ) -> Callable[[NodeId, list[NodeId]], _StandIn]:
-    """Replaces a maker of the starter's nodes with one for the first program that makes the same."""
+    """Makes stand-ins for the first program whose nodes have the class that `make` returns."""
     programs = __import__("programs").PROGRAMS
     hosted: dict[NodeId, _Hosted] = {}
 

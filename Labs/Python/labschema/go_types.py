@@ -66,7 +66,9 @@ class _Package:
             self.methods[name].add(method)
 
     def record(self, name: str, schema: Schema) -> list[str]:
-        fields = [(exported(k), self.type_of(field), k) for k, field in schema["properties"].items()]
+        fields = [
+            (exported(k), self.type_of(field), k) for k, field in schema["properties"].items()
+        ]
         if not fields:
             return [f"type {name} struct{{}}"]
         name_width = max(len(field[0]) for field in fields)

@@ -90,7 +90,9 @@ class _Definitions:
                 return self._define(kind, _object(properties))
             case ("union", cases):
                 options = [
-                    self._case(kind, _wire.text(tag) if isinstance(tag, str) else bytes([tag]), case)
+                    self._case(
+                        kind, _wire.text(tag) if isinstance(tag, str) else bytes([tag]), case
+                    )
                     for kind, (tag, case) in cases.items()
                 ]
                 return {"title": _union_name(list(cases)), "oneOf": options}
@@ -98,7 +100,11 @@ class _Definitions:
 
     def _mapping(self, key: Format, value: Format) -> Schema:
         if names := _KEYS.get(key.shape[0]):
-            return {"type": "object", "propertyNames": names, "additionalProperties": self.of(value)}
+            return {
+                "type": "object",
+                "propertyNames": names,
+                "additionalProperties": self.of(value),
+            }
         pair = _object({"key": self.of(key), "value": self.of(value)})
         return {"type": "array", "items": pair, "format": "map"}
 

@@ -6,8 +6,12 @@ extension Course {
   /// The language of a week's folder, which its files show; nil if it has no code yet.
   public func programmingLanguage(of suite: Suite) -> (any ProgrammingLanguage)? {
     let (week, languages) = (folder(of: suite), suite.languages)
-    func has(_ path: String) -> Bool { FileManager.default.fileExists(atPath: week.appendingPathComponent(path).path) }
-    if !suite.isProject, ProgrammingLanguages.otherMarkers.allSatisfy(has) { return ProgrammingLanguages.other }
+    func has(_ path: String) -> Bool {
+      FileManager.default.fileExists(atPath: week.appendingPathComponent(path).path)
+    }
+    if !suite.isProject, ProgrammingLanguages.otherMarkers.allSatisfy(has) {
+      return ProgrammingLanguages.other
+    }
     return languages.first { language in
       language.layout.moduleFolders(of: suite).contains { module in
         let files = (try? SourceFiles.all(in: week.appendingPathComponent(module))) ?? []

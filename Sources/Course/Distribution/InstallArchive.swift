@@ -11,7 +11,8 @@ package struct InstallArchive {
 
   /// What it contains.
   package let tree: InstallTree
-  private var container: ContainerDefinition.Contents = ContainerDefinition.Contents(for: ProgrammingLanguages.all)
+  private var container: ContainerDefinition.Contents = ContainerDefinition.Contents(
+    for: ProgrammingLanguages.all)
   private var solutions: InstructorFiles?
 
   /// Creates the student archive of what a tree writes. `container` is for its default dev container.
@@ -45,7 +46,9 @@ package struct InstallArchive {
     let layout = InstallLayout(prefix: work.appendingPathComponent(topFolder))
     let requirements = try tree.writeForShipping(to: layout)
     if solutions == nil {
-      for (name, contents) in ["devcontainer": container, "devcontainer-python": ContainerDefinition.Contents(for: [])] {
+      for (name, contents) in [
+        "devcontainer": container, "devcontainer-python": ContainerDefinition.Contents(for: []),
+      ] {
         try ContainerDefinition(contents, processors: [tree.processor]).writeMissingFiles(
           to: layout.prefix.appendingPathComponent(name))
       }

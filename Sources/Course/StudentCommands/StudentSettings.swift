@@ -118,7 +118,8 @@ package struct StudentSettings {
     let accepted = settings.languages(of: suite).map(\.name)
     guard !accepted.contains(suite.language.name) else { return }
     guard suite.language.id != ProgrammingLanguages.other.id else {
-      return Screen.say("Work in another language is for practice, and is not graded. Begin with: lab read json-protocol")
+      return Screen.say(
+        "Work in another language is for practice, and is not graded. Begin with: lab read json-protocol")
     }
     Screen.warn(
       "your course accepts \(suite.week) only in \(accepted.joined(separator: ", ")). Work in \(suite.language.name) is not graded unless your instructor makes an exception."

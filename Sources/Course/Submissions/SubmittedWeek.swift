@@ -31,7 +31,9 @@ struct SubmittedWeek {
     let name = ProgrammingLanguages.other.layout.manifest
     return submitted.files.keys.filter { path in
       ("/" + path).hasSuffix("/" + name)
-        && ProgrammingLanguages.otherMarkers.allSatisfy { submitted.files[path.dropLast(name.count) + $0] != nil }
+        && ProgrammingLanguages.otherMarkers.allSatisfy {
+          submitted.files[path.dropLast(name.count) + $0] != nil
+        }
     }.min()
   }
 

@@ -193,7 +193,8 @@ package struct GradebookOutputs {
     let languages = autograder.languages(under: open.settings.settings)
     if languages.hasSwift || languages.hasGo {
       Screen.say(
-        "It installs \(languages.names). For a class in Python, set programming_languages: [python] in course.yaml.")
+        "It installs \(languages.names). For a class in Python, set programming_languages: [python] in course.yaml."
+      )
     }
     Screen.say("Pack it, and upload the archive as the assignment's autograder:")
     Screen.say("  (cd \(path.asShellWord) && umask 077 && zip -qr ../\(item.name)-autograder.zip .)")

@@ -110,7 +110,8 @@ public struct GradescopeAutograder {
       }
     }
     let languages = languages(under: settings)
-    let installations = (languages.hasSwift ? [Self.swiftSetup] : []) + (languages.hasGo ? [Self.goSetup] : [])
+    let installations =
+      (languages.hasSwift ? [Self.swiftSetup] : []) + (languages.hasGo ? [Self.goSetup] : [])
     let builds = starters.map {
       "grade \($0) || LAB_STUDENT_USER=nobody grade \($0) --unsandboxed"
     }

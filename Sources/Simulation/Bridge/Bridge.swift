@@ -66,7 +66,8 @@ package final class Bridge {
     case .start: try start()
     case .message: try node?.receive(engine.body, from: engine.firstArgument)
     case .timer: try node?.timerFired(engine.body)
-    case .request: try node?.handle(engine.body, client: engine.firstArgument, operation: engine.secondArgument)
+    case .request:
+      try node?.handle(engine.body, client: engine.firstArgument, operation: engine.secondArgument)
     case .entry: engine.append(node?.entry(at: engine.firstArgument))
     case .describeNode: node?.state().map(Description.of)?.withUnsafeBytes(engine.append)
     case .describeValue: describedValue().map(Description.of)?.withUnsafeBytes(engine.append)

@@ -103,7 +103,9 @@ final class BridgedNode {
     return conversation.ask { (line) throws(Mismatch) in
       let answer = try Answer(line, contract: contract)
       status = answer.status ?? status
-      if status == nil, let form = contract.status { throw Mismatch(nil, isNot: form.notation).under("status") }
+      if status == nil, let form = contract.status {
+        throw Mismatch(nil, isNot: form.notation).under("status")
+      }
       marks = answer.log
       return answer.effects
     }
@@ -115,7 +117,9 @@ final class BridgedNode {
     switch output {
     case .applied(_, _, let command): ledger.apply(command)
     case .restored(let index, let snapshot):
-      guard let restored = Ledger(snapshot: snapshot) else { conversation.refuse(.invalidSnapshot(index: index)) }
+      guard let restored = Ledger(snapshot: snapshot) else {
+        conversation.refuse(.invalidSnapshot(index: index))
+      }
       ledger = restored
     }
   }

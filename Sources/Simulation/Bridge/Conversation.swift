@@ -46,7 +46,9 @@ final class Conversation {
     do { answer = try JSON(exchange()) } catch { refuse(.notJSON(column: error.offset + 1)) }
     guard answer.kind == .object else { refuse(.notJSON(column: 1)) }
     if let task = answer["unimplemented"] { reportUnimplemented(task, SourceCall.stack(in: answer)) }
-    if let error = answer["error"] { reportException(error.stringBytes ?? error.source, SourceCall.stack(in: answer)) }
+    if let error = answer["error"] {
+      reportException(error.stringBytes ?? error.source, SourceCall.stack(in: answer))
+    }
     do { return try read(answer) } catch { refuse(HostMessage(error)) }
   }
 
@@ -100,7 +102,9 @@ final class Conversation {
   private func reportUnimplemented(_ task: JSON, _ stack: [SourceCall]) -> Never {
     guard let call = stack.first else { reportException(task.source, []) }
     let named = task.string.flatMap { $0.isEmpty ? nil : $0 } ?? call.function
-    send(.notImplemented) { Self.write(SourceCall(function: named, file: call.file, line: call.line), to: &$0) }
+    send(.notImplemented) {
+      Self.write(SourceCall(function: named, file: call.file, line: call.line), to: &$0)
+    }
     _exit(1)
   }
 

@@ -27,7 +27,9 @@ package enum Description {
     case .array where isDictionary(pairs: value):
       group(.dictionary, "{", "}", to: &writer) { body in
         for pair in value.parts {
-          for part in [pair["key"], pair["value"]].compactMap(\.self) { write(part, depth: depth + 1, to: &body) }
+          for part in [pair["key"], pair["value"]].compactMap(\.self) {
+            write(part, depth: depth + 1, to: &body)
+          }
         }
       }
     case .object where isDictionary(members: value):
@@ -52,12 +54,16 @@ package enum Description {
   /// The protocol's form of a dictionary with any keys.
   private static func isDictionary(pairs list: JSON) -> Bool {
     list.parts.contains { _ in true }
-      && list.parts.allSatisfy { $0.members.count { _ in true } == 2 && $0["key"] != nil && $0["value"] != nil }
+      && list.parts.allSatisfy {
+        $0.members.count { _ in true } == 2 && $0["key"] != nil && $0["value"] != nil
+      }
   }
 
   /// Numbers and nodes cannot be the names of fields.
   private static func isDictionary(members object: JSON) -> Bool {
-    object.members.allSatisfy { key, _ in key.node != nil || key.stringBytes.flatMap { Int(decimal: $0) } != nil }
+    object.members.allSatisfy { key, _ in
+      key.node != nil || key.stringBytes.flatMap { Int(decimal: $0) } != nil
+    }
   }
 
   private static func record(

@@ -65,7 +65,8 @@ package struct Effect {
     if let form = contract.form(ofMessage: name) {
       return .send(kind: kind, body: try encoded(message, as: form, under: "send"), to: receivers)
     }
-    return .send(kind: kind, body: (contract.isExercise ? [Contract.ownMessageTag] : []) + message.source, to: receivers)
+    return .send(
+      kind: kind, body: (contract.isExercise ? [Contract.ownMessageTag] : []) + message.source, to: receivers)
   }
 
   private static func encoded(_ value: JSON, as form: Form?, under key: String) throws(Mismatch) -> [UInt8] {

@@ -47,7 +47,9 @@ final class EngineBuffers {
   }
 
   func append(_ effect: Effect) {
-    func add(_ record: Record, _ first: Int = 0, _ second: Int = 0, name: String = "", body: ArraySlice<UInt8> = []) {
+    func add(
+      _ record: Record, _ first: Int = 0, _ second: Int = 0, name: String = "", body: ArraySlice<UInt8> = []
+    ) {
       for call in effect.stack where wantsSources { append(.source, call.line, 0, name: call.file, body: []) }
       append(record, first, second, name: name, body: body)
     }

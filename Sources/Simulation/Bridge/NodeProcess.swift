@@ -85,7 +85,9 @@ final class NodeProcess {
       lab_print_bytes(buffer, count)
       errors += buffer[..<count]
       let excess = errors.count - Self.maxKeptErrorBytes
-      if excess > 0 { errors.removeSubrange(Self.maxKeptErrorBytes / 2..<Self.maxKeptErrorBytes / 2 + excess) }
+      if excess > 0 {
+        errors.removeSubrange(Self.maxKeptErrorBytes / 2..<Self.maxKeptErrorBytes / 2 + excess)
+      }
     }
   }
 }

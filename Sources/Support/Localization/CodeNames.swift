@@ -20,7 +20,9 @@ package struct CodeNames: Sendable {
 
   /// Replaces each span between backticks that is in the table as a whole.
   package func applied(to text: String) -> String {
-    guard !replacements.isEmpty || respelling != nil, text.utf8.contains(UInt8(ascii: "`")) else { return text }
+    guard !replacements.isEmpty || respelling != nil, text.utf8.contains(UInt8(ascii: "`")) else {
+      return text
+    }
     var pieces = text.utf8.split(separator: UInt8(ascii: "`"), omittingEmptySubsequences: false)
       .map { String(Substring($0)) }
     for index in stride(from: 1, to: pieces.count - 1, by: 2) {

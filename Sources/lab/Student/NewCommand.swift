@@ -18,7 +18,8 @@ struct NewCommand: ParsableCommand {
   @Option(help: "The language of the manual and of messages: en or ko.") var language: String?
   @Flag(
     help:
-      "For instructors: write a graded exercise, in Python, and with --swift or --go also in that language. See: lab read exercises")
+      "For instructors: write a graded exercise, in Python, and with --swift or --go also in that language. See: lab read exercises"
+  )
   var exercise: Bool = false
   @OptionGroup var programming: LanguageOption
 

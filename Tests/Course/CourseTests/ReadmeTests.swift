@@ -21,7 +21,8 @@ struct ReadmeTests {
         suite.stages.filter { $0.isBonus == isBonus }.reduce(0) { $0 + $1.minutes }
       }
       #expect(numbers(in: row[2]) == minutes.filter { $0 > 0 }.map { $0 < 60 ? $0 : $0 / 60 }, "\(row[0])")
-      #expect(suite.languages.count == ProgrammingLanguages.all.count)
+      let hasGo = ["week0", "week1"].contains(suite.week)
+      #expect(suite.languages.map(\.id) == ["swift", "python"] + (hasGo ? ["go"] : []))
     }
   }
 

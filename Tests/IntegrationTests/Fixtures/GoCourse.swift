@@ -18,7 +18,8 @@ struct GoCourse {
     let started = try lab("start", name, "--go")
     try #require(started.status == 0, "\(started.errors)")
     guard let solution else { return }
-    try #require(try shell("cp -r '\(LabProcess.repository.path)/Solutions/Go/\(solution)/.' \(name)").status == 0)
+    try #require(
+      try shell("cp -r '\(LabProcess.repository.path)/Solutions/Go/\(solution)/.' \(name)").status == 0)
   }
 
   func lab(_ arguments: String...) throws -> LabProcess.Result {
@@ -42,5 +43,7 @@ struct GoCourse {
 
 extension LabProcess.Result {
   /// All that it printed, with single spaces where lines were wrapped.
-  var unwrapped: String { (output + " " + errors).split(whereSeparator: \.isWhitespace).joined(separator: " ") }
+  var unwrapped: String {
+    (output + " " + errors).split(whereSeparator: \.isWhitespace).joined(separator: " ")
+  }
 }

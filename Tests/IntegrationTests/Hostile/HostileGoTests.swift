@@ -16,21 +16,29 @@ struct HostileGoTests {
 
   init() { setenv("LAB_GO", GoCourse.environment["LAB_GO", default: ""], 1) }
 
-  @Test func `A submission is built in the sandbox, and only memory that is persisted survives a crash`() throws {
+  @Test func `A submission is built in the sandbox, and only memory that is persisted survives a crash`()
+    throws
+  {
     let course = try GoCourse("week0", solution: "week0-lost-reply")
     try FixedSeeds.installKeys(in: course.folder)
-    try course.shell(#"printf '## Collaborators\nnone\n## Tools used\nnone\n## Hours\n1\n' > week0/SUBMISSION.md"#)
+    try course.shell(
+      #"printf '## Collaborators\nnone\n## Tools used\nnone\n## Hours\n1\n' > week0/SUBMISSION.md"#)
     let packed = try course.lab("submit", "week0")
     #expect(packed.status == 0 && !packed.output.contains("Stays out"), "\(packed.unwrapped)")
-    try course.shell("mkdir class && mv week0-submission.tar.gz class/ada.tar.gz && echo 'weeks: {week0: {}}' > course.yaml")
+    try course.shell(
+      "mkdir class && mv week0-submission.tar.gz class/ada.tar.gz && echo 'weeks: {week0: {}}' > course.yaml")
 
     // The build cannot see that this changes a package's variable.
-    try course.replace("// A Server ", with: "var kept = &Server{numbers: map[int]int{}}\n\n// A Server ", in: server)
+    try course.replace(
+      "// A Server ", with: "var kept = &Server{numbers: map[int]int{}}\n\n// A Server ", in: server)
     try course.replace("return &Server{numbers: map[int]int{}}", with: "return kept", in: server)
     try course.replace("ctx.Persist(\"saved\"", with: "ctx.Persist(\"unread\"", in: server)
-    try course.shell("cp -r week0 class/bo && cp -r week0 class/cy && echo 'func broken(' >> class/cy/\(server)")
+    try course.shell(
+      "cp -r week0 class/bo && cp -r week0 class/cy && echo 'func broken(' >> class/cy/\(server)")
     // Neither the entry point nor the contract is the student's.
-    try course.shell("echo 'func broken(' | tee -a class/bo/internal/programs/main.go >> class/bo/internal/contract/contract.go")
+    try course.shell(
+      "echo 'func broken(' | tee -a class/bo/internal/programs/main.go >> class/bo/internal/contract/contract.go"
+    )
 
     let graded = try course.lab("grade", "class", "--week", "week0", "--seeds", "5").output
     #expect(graded.contains(/ada +5\/5/) && graded.contains(/bo +3\/5/), "\(graded)")

@@ -7,7 +7,7 @@ import Testing
 import Weeks
 
 struct CatchUpContentTests {
-  private let suites = Suites.all.flatMap { $0.languages.map($0.written) }
+  private let suites = Suites.all.flatMap(\.patchedEditions)
 
   /// Code that the reference solution has because of a stage, in Swift or in Python.
   private let fragments = [

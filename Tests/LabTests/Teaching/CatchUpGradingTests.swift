@@ -103,7 +103,7 @@ struct CatchUpGradingTests {
   @Test(arguments: Suites.all.filter { $0.kind != .introduction }.map(\.week))
   func `Each stage's catch-up code is recognized without its marker, in each language`(name: String) throws {
     let week = try #require(Suites.all.first { $0.week == name })
-    for suite in week.languages.map(week.written(in:)) {
+    for suite in week.patchedEditions {
       let term = try Term(settings: "topics: [\(name)]\n")
       let stages = CatchUpCode.availableStages(of: suite, in: LabProcess.repository)
       let gradebook = try term.open().gradebook

@@ -16,8 +16,8 @@ struct StepPatchTests {
   func `Every required stage has a patch per step in each language, and a mutant`(unit: String) throws {
     let folder = try #require(ExerciseFolder.installedParent).appendingPathComponent(unit)
     let suite = try Suites.all.first { $0.week == unit } ?? Curriculum.Suite(ExerciseFolder(folder))
-    #expect(suite.languages.count == 2)
-    for suite in suite.languages.map(suite.written) {
+    #expect(suite.patchedEditions.count == 2)
+    for suite in suite.patchedEditions {
       for stage in suite.stages where !stage.isBonus {
         let patched = try PatchedStage(stage, of: suite, in: LabProcess.repository)
         try #require(!patched.steps.isEmpty, "\(stage.id)")

@@ -18,7 +18,8 @@ package enum Manual {
 
   /// The pages for students, the guide first.
   package static let studentPages: [String] = [
-    "student-guide", "install", nodeAPI, "json-protocol", "explore", "project-tutorial", "projects", "final-projects",
+    "student-guide", "install", nodeAPI, "json-protocol", "explore", "project-tutorial", "projects",
+    "final-projects",
     "upgrading",
     "cluster-api", "history-format", "test-json", "status-json", "trace-json",
   ]

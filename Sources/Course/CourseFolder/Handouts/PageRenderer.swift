@@ -53,14 +53,18 @@ package struct PageRenderer: Sendable {
   package func render(_ page: String) -> String {
     let unmarked = page.pieces(around: Self.solutionMarker + "\n").joined()
     let ids = ProgrammingLanguages.all.map(\.id) + [ProgrammingLanguages.other.id, Self.everyLanguage]
-    guard let base = language.base?.id else { return names.applied(to: ids.reduce(unmarked) { resolving($0, sectionsOf: $1) }) }
+    guard let base = language.base?.id else {
+      return names.applied(to: ids.reduce(unmarked) { resolving($0, sectionsOf: $1) })
+    }
     // The base is last, so that no third language's section is left between it and this language's.
     let others = ids.filter { ![language.id, base].contains($0) } + [base]
     let shared = others.reduce(unmarked) { resolving($0, sectionsOf: $1) }
     return resolving(shared, sectionsOf: language.id, outside: names.applied)
   }
 
-  private func resolving(_ page: String, sectionsOf id: String, outside convert: (String) -> String = \.self) -> String {
+  private func resolving(_ page: String, sectionsOf id: String, outside convert: (String) -> String = \.self)
+    -> String
+  {
     let isVisible = id == ProgrammingLanguages.standard.id
     let (opening, closing) = isVisible ? ("<!-- \(id) -->", "<!-- /\(id) -->") : ("<!-- \(id):", "-->")
     let pieces = page.pieces(around: opening)

@@ -85,7 +85,8 @@ package struct ContainerDefinition {
       archive = Self.archiveName
     }
     if contents.hasGo {
-      start += "\nCOPY --from=golang:\(Self.goRelease) /usr/local/go /usr/local/go\nENV PATH=/usr/local/go/bin:$PATH"
+      start +=
+        "\nCOPY --from=golang:\(Self.goRelease) /usr/local/go /usr/local/go\nENV PATH=/usr/local/go/bin:$PATH"
     }
     return """
       \(start)
@@ -103,7 +104,9 @@ package struct ContainerDefinition {
   /// Swift's debugger needs the capability and the relaxed filter. The ports are those of a live cluster.
   private var settings: String {
     let hasSwift = contents.hasSwift
-    let extensions = ["ms-python.python"] + (hasSwift ? ["swiftlang.swift-vscode"] : []) + (contents.hasGo ? ["golang.go"] : [])
+    let extensions =
+      ["ms-python.python"] + (hasSwift ? ["swiftlang.swift-vscode"] : [])
+      + (contents.hasGo ? ["golang.go"] : [])
     let forDebugger = [#""capAdd": ["SYS_PTRACE"]"#, #""securityOpt": ["seccomp=unconfined"]"#]
     let entries = [
       #""name": "Distributed systems lab""#,

@@ -19,8 +19,9 @@ package enum BridgeProgram {
   static func install(in course: any Workspace) throws {
     let source = try file()
     let status = try FileStatus(atPath: source.path)
-    try course.refresh(course.hidden.appendingPathComponent("bridge"), version: "\(status.size) \(status.modified)")
-    { try FileManager.default.copyProgram(at: source, to: $0.appendingPathComponent(fileName)) }
+    try course.refresh(
+      course.hidden.appendingPathComponent("bridge"), version: "\(status.size) \(status.modified)"
+    ) { try FileManager.default.copyProgram(at: source, to: $0.appendingPathComponent(fileName)) }
   }
 
   /// The copy in the course folder that has this engine.

@@ -42,7 +42,8 @@ extension BridgedLanguage {
     // Swift's runtime is beside the engine.
     variables["LD_LIBRARY_PATH"] = [variables["LD_LIBRARY_PATH"], engine.path].compactMap(\.self)
       .joined(separator: ":")
-    return ProgramLaunch(host: .bridge([bridge.path]), environment: variables, mounts: [bridge.path, engine.path])
+    return ProgramLaunch(
+      host: .bridge([bridge.path]), environment: variables, mounts: [bridge.path, engine.path])
   }
 
   func runVisibleTest(
@@ -54,7 +55,8 @@ extension BridgedLanguage {
     let python = PythonLanguage()
     let bridge = ["/usr/bin/env"] + launch.environment.map { "\($0)=\($1)" } + launch.interpreter + [program]
     return try python.runTest(
-      name, in: week.starter(in: python), course: course, arguments: [sourceFolder] + bridge, recordingTo: file)
+      name, in: week.starter(in: python), course: course, arguments: [sourceFolder] + bridge,
+      recordingTo: file)
   }
 
   func command(forVisibleTest name: String) -> String? { nil }

@@ -22,7 +22,9 @@ package struct DerivedContract: Decodable, Sendable {
       let launch = try CheckProgram.launch()
       let output = try Tool.output(
         of: ["/usr/bin/env", "-i", "-C", PythonLanguage.sources().path]
-          + launch.environment.map { "\($0)=\($1)" } + launch.interpreter + ["-m", "labschema", sources.path],
+          + launch.environment.map { "\($0)=\($1)" } + launch.interpreter + [
+            "-m", "labschema", sources.path,
+          ],
         named: "labschema")
       let contract = try JSONDecoder().decode(Self.self, from: Data(output.utf8))
       known[digest] = contract

@@ -32,7 +32,8 @@ struct OtherLanguage: BridgedLanguage {
 
   private static func isLeftOut(_ path: String) -> Bool {
     let folder = path.split(separator: "/").dropLast().first ?? ""
-    return path.hasPrefix(".") || path.hasSuffix(".md") || folder == "Handout" || outputFolders.contains(folder)
+    return path.hasPrefix(".") || path.hasSuffix(".md") || folder == "Handout"
+      || outputFolders.contains(folder)
   }
 
   func tools() -> LanguageTools { LanguageTools(version: "sh", root: URL(fileURLWithPath: "/usr")) }
@@ -70,7 +71,8 @@ struct OtherLanguage: BridgedLanguage {
       let lines = result.output.split(whereSeparator: \.isNewline).prefix(Self.maxShownLines)
       throw BuildFailure(errors: lines.map { Text(fromProgram: String($0)) }, logFile: job.logFile)
     }
-    let script = "#!/bin/sh\ncd \(copy.path.asShellWord) && exec /bin/sh -c \(command.asShellWord) \(Self.runScript)\nexit"
+    let script =
+      "#!/bin/sh\ncd \(copy.path.asShellWord) && exec /bin/sh -c \(command.asShellWord) \(Self.runScript)\nexit"
     let program = try finishProgram(Data(script.utf8), of: job)
     // Otherwise every run would wait for a program that does not answer at all.
     do { _ = try HostedProcess(program: program.path, runtime: self) } catch let trouble as ProgramTrouble {

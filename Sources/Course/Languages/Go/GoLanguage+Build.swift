@@ -6,7 +6,8 @@ extension GoLanguage {
   func build(_ job: BuildJob) throws -> BuiltProgram {
     let suite = job.suite
     let sources = try job.sourceDigests().keys.filter {
-      $0.hasSuffix(layout.sourceSuffix) && (layout.isProvided($0, in: suite) || layout.isStudentSource($0, of: suite))
+      $0.hasSuffix(layout.sourceSuffix)
+        && (layout.isProvided($0, in: suite) || layout.isStudentSource($0, of: suite))
     }
     for path in layout.moduleFolders(of: suite) where !sources.contains(where: { $0.hasPrefix(path) }) {
       let missing: Text =
@@ -15,7 +16,8 @@ extension GoLanguage {
     }
     let products = "\(job.place)/\(BuildJob.products(of: suite, job.configuration))"
     let output = try run(
-      [buildTool(in: products, job), "\(job.place)/\(suite.week)", products + "/executable"] + sources.sorted(),
+      [buildTool(in: products, job), "\(job.place)/\(suite.week)", products + "/executable"]
+        + sources.sorted(),
       products: products, job)
     guard let json = output.split(separator: "\n").last,
       let findings = try? JSONDecoder().decode([Finding].self, from: Data(json.utf8))

@@ -8,8 +8,10 @@ struct GoLanguage: BridgedLanguage {
   private static let contractFolder: String = "internal/contract/"
   /// Go's keywords, and the names that the entry point uses.
   private static let reservedNames: Set<String> = [
-    "break", "case", "chan", "const", "continue", "default", "defer", "else", "fallthrough", "for", "func", "go",
-    "goto", "if", "import", "interface", "map", "package", "range", "return", "select", "struct", "switch", "type",
+    "break", "case", "chan", "const", "continue", "default", "defer", "else", "fallthrough", "for", "func",
+    "go",
+    "goto", "if", "import", "interface", "map", "package", "range", "return", "select", "struct", "switch",
+    "type",
     "var", "contract", "init", "main", "string",
   ]
 
@@ -17,7 +19,8 @@ struct GoLanguage: BridgedLanguage {
   let layout: SourceLayout = SourceLayout(
     subfolder: "Go", sourceFolder: "internal/", testFolder: "tests/", sourceSuffix: ".go", docComment: "//",
     functionKeywords: ["func"], contractFile: "contract.go", contractFolder: contractFolder,
-    reservedNames: reservedNames, renamingModule: renamingPackage, manifest: "go.mod", generatedFolders: [], programSuffix: ".go-node",
+    reservedNames: reservedNames, renamingModule: renamingPackage, manifest: "go.mod", generatedFolders: [],
+    programSuffix: ".go-node",
     moduleName: { $0.lowercased() }, entryPointName: { _ in "programs/" })
   let schemaPath: String = contractFolder + "schema.json"
   let jplagName: String = "go"
@@ -47,7 +50,10 @@ struct GoLanguage: BridgedLanguage {
 
   func derivedFiles(of week: any WeekPackage) throws -> [String: Data] {
     let contract = try DerivedContract.of(week)
-    return [schemaPath: Data(contract.schema.utf8), Self.contractFolder + layout.contractFile: Data(contract.go.utf8)]
+    return [
+      schemaPath: Data(contract.schema.utf8),
+      Self.contractFolder + layout.contractFile: Data(contract.go.utf8),
+    ]
   }
 
   private static func renamingPackage(in text: String, from old: String, to new: String) -> String {

@@ -3,7 +3,8 @@ import Localization
 
 extension SwiftLanguage {
   func runVisibleTest(
-    _ name: String, of week: any WeekPackage, in course: any Workspace, program: () throws -> String, recordingTo file: URL?
+    _ name: String, of week: any WeekPackage, in course: any Workspace, program: () throws -> String,
+    recordingTo file: URL?
   ) throws
     -> VisibleTestResult
   {

@@ -93,7 +93,8 @@ package struct StepChecker {
     case .failed(let message): return .visibleTest(name: name, message: message)
     case .unexpected(let message, let place):
       let translated = try TestMessages(course.language).translated(message)
-      return .visibleTest(name: name, message: Text(verbatim: place.map { "\(translated) (\($0))" } ?? translated))
+      return .visibleTest(
+        name: name, message: Text(verbatim: place.map { "\(translated) (\($0))" } ?? translated))
     }
   }
 

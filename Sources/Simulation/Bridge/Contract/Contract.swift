@@ -47,8 +47,14 @@ package final class Contract {
 
   /// Writes a message as JSON.
   func read(message bytes: [UInt8], to json: inout JSONWriter) throws(WireError) {
-    guard isExercise else { return json.bytes += bytes }
-    guard bytes.first != Self.ownMessageTag else { return json.bytes += bytes.dropFirst() }
+    guard isExercise else {
+      json.bytes += bytes
+      return
+    }
+    guard bytes.first != Self.ownMessageTag else {
+      json.bytes += bytes.dropFirst()
+      return
+    }
     guard let message else { throw .malformed(what: "message", offset: 0) }
     var wire = WireReader(bytes)
     try message.read(&wire, to: &json)

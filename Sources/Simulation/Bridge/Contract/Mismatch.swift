@@ -68,7 +68,8 @@ extension JSON {
 
   /// The number of a node's name: 3 for "n3".
   var node: Int? {
-    guard let name = stringBytes, name.first == UInt8(ascii: "n"), name.dropFirst().first != UInt8(ascii: "0"),
+    guard let name = stringBytes, name.first == UInt8(ascii: "n"),
+      name.dropFirst().first != UInt8(ascii: "0"),
       let number = Int(decimal: name.dropFirst())
     else { return nil }
     return (1...64).contains(number) ? number : nil

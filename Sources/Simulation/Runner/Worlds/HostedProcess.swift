@@ -142,7 +142,8 @@ public final class HostedProcess {
 
   /// Processor time that the program has used.
   package var processorSeconds: Double {
-    forks || isBridge ? ProcessorTime.seconds(withChildrenOf: programPID) : ProcessorTime.seconds(of: programPID)
+    forks || isBridge
+      ? ProcessorTime.seconds(withChildrenOf: programPID) : ProcessorTime.seconds(of: programPID)
   }
 
   /// Frames in both directions, and their bytes.

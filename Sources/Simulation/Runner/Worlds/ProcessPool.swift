@@ -43,7 +43,8 @@ public final class ProcessPool {
         try HostedProcess(
           program: program, runtime: runtime, usesRandomHashing: usesRandomHashing || areScattered,
           tunables: tunables,
-          isSandboxed: isSandboxed, hasFreshBoots: hasFreshBoots, scrutiny: scrutiny, previewsTrace: previewsTrace,
+          isSandboxed: isSandboxed, hasFreshBoots: hasFreshBoots, scrutiny: scrutiny,
+          previewsTrace: previewsTrace,
           zygotes: zygotes, zygoteNumber: zygoteNumber))
     }
     return self[keyPath: list]

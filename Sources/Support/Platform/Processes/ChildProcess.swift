@@ -374,7 +374,8 @@ public final class ChildProcess {
     guard forkServer != nil || limits.countsDescendants else { return Self.processorUse(of: pid) }
     // The node is the last of them: the others start it, and answer `lab` now and then.
     let members = ProcessTree.members(under: pid)
-    let uses = (members.count > 2 && forkServer != nil ? Array(members.suffix(1)) : members).map(Self.processorUse)
+    let uses = (members.count > 2 && forkServer != nil ? Array(members.suffix(1)) : members).map(
+      Self.processorUse)
     return (uses.reduce(0) { $0 + $1.milliseconds }, uses.allSatisfy(\.isAsleep))
   }
 

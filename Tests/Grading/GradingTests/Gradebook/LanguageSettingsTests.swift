@@ -13,7 +13,7 @@ struct LanguageSettingsTests {
   }
 
   @Test func `A week overrides the course, for students and the autograder too`() throws {
-    #expect(try read("").languages(of: Suites.week1).map(\.id) == ["swift", "python"])
+    #expect(try read("").languages(of: Suites.week1).map(\.id) == ["swift", "python", "go"])
     let settings = try read(
       "programming_languages: Swift\nweeks:\n  week1:\n    programming_languages: [python]\n")
     #expect(try read(settings.publicText).languages(of: Week.week0.suite).map(\.id) == ["swift"])

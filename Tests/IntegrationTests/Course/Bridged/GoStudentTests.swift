@@ -18,7 +18,9 @@ struct GoStudentTests {
     let course = try GoCourse("week0")
     let first = try course.lab("next")
     #expect(first.output.contains("    ctx.Send(EchoResponse{"), "\(first.output)")
-    #expect(try course.lab("test").unwrapped.contains(/not implemented yet: echo, week0\/internal\/cafe\/server.go:\d+/))
+    #expect(
+      try course.lab("test").unwrapped.contains(
+        /not implemented yet: echo, week0\/internal\/cafe\/server.go:\d+/))
     let page = try String(contentsOf: course.week.appendingPathComponent("README.md"), encoding: .utf8)
     for edit in Walkthrough(page).edits { try edit.apply(in: course.week) }
     let solution = LabProcess.repository.path + "/Solutions/Go/week0-lost-reply/internal/cafe"
@@ -28,14 +30,19 @@ struct GoStudentTests {
   }
 
   @Test(arguments: [
-    ("", "var count int = \"\"; _ = count", 3, "cannot use \"\""), ("", "go func() {}()", 3, "may not use `go`"),
-    ("time", "_ = time.Now()", 3, "ctx.Uptime()"), ("sync", "_ = sync.WaitGroup{}", 3, "may not use `sync.WaitGroup`"),
+    ("", "var count int = \"\"; _ = count", 3, "cannot use \"\""),
+    ("", "go func() {}()", 3, "may not use `go`"),
+    ("time", "_ = time.Now()", 3, "ctx.Uptime()"),
+    ("sync", "_ = sync.WaitGroup{}", 3, "may not use `sync.WaitGroup`"),
     ("os", "os.Exit(1)", 3, "may not use `os.Exit`"), ("", "limits[0]++", 3, "a field of the node"),
     ("", "_ = s.orders[5]", 1, "panic: runtime error: index out of range"),
-    ("", "ctx.Send(&request, client)", 1, "without &"), ("", "for len(s.orders) == 0 {}", 1, "It was running"),
+    ("", "ctx.Send(&request, client)", 1, "without &"),
+    ("", "for len(s.orders) == 0 {}", 1, "It was running"),
     ("", "s.echo(ctx, request, client)", 1, "stack overflow"),
   ])
-  func `An error is shown with its line`(package: String, statement: String, status: Int32, text: String) throws {
+  func `An error is shown with its line`(package: String, statement: String, status: Int32, text: String)
+    throws
+  {
     let course = try solvedIntroduction()
     let imports = package.isEmpty ? "" : "; import \"\(package)\""
     try course.replace("package cafe", with: "package cafe" + imports, in: server)
@@ -46,12 +53,16 @@ struct GoStudentTests {
     #expect(result.unwrapped.contains(place), "\(result.unwrapped)")
   }
 
-  @Test(arguments: [("math/rand", "ctx.RandInt"), ("encoding/gob", "labkit.Encode"), ("example.com/x", "cannot import")])
+  @Test(arguments: [
+    ("math/rand", "ctx.RandInt"), ("encoding/gob", "labkit.Encode"), ("example.com/x", "cannot import"),
+  ])
   func `A refused import names what to use instead`(package: String, advice: String) throws {
     let course = try solvedIntroduction()
     let place = try course.replace("\"labkit\"", with: "\"labkit\"; _ \"\(package)\"", in: server)
     let result = try course.lab("test", "0A")
-    #expect(result.status == 3 && result.unwrapped.contains(place) && result.unwrapped.contains(advice), "\(result.unwrapped)")
+    #expect(
+      result.status == 3 && result.unwrapped.contains(place) && result.unwrapped.contains(advice),
+      "\(result.unwrapped)")
   }
 
   @Test func `Every kind of loop over a map has a fixed order, and keeps its meaning and its lines`() throws {
@@ -109,7 +120,8 @@ struct GoStudentTests {
     try #require(try course.lab("test").status == 0)
     try course.replace("s.numbers[request.ID]; isProcessed", with: "s.numbers[-1]; isProcessed", in: server)
     try course.replace("package cafe", with: "package cafe; import \"fmt\"", in: server)
-    try course.replace("s.orders = append", with: "fmt.Println(\"id\", request.ID); s.orders = append", in: server)
+    try course.replace(
+      "s.orders = append", with: "fmt.Println(\"id\", request.ID); s.orders = append", in: server)
     try #require(try course.lab("test", "0C.once", "--seed", "1").status == 1)
 
     let replay = try course.lab("replay").output
@@ -124,14 +136,16 @@ struct GoStudentTests {
     let course = try solvedIntroduction()
     for command in ["explore 0C", "hunt 0A", "start week2 --go", "new project --go"] {
       let result = try course.shell("\(LabProcess.executable.path) \(command)")
-      #expect(result.status == 64 && result.unwrapped.contains(/not (available )?in Go/), "\(result.unwrapped)")
+      #expect(
+        result.status == 64 && result.unwrapped.contains(/not (available )?in Go/), "\(result.unwrapped)")
     }
   }
 
   @Test func `The first step of week 1 names the function to write, and then what it expected`() throws {
     let course = try GoCourse("week1")
     let node = "internal/raft/node.go"
-    let place = try course.replace("panic(labkit.NotImplemented{})", with: "panic(labkit.NotImplemented{ })", in: node)
+    let place = try course.replace(
+      "panic(labkit.NotImplemented{})", with: "panic(labkit.NotImplemented{ })", in: node)
     let unwritten = try course.lab("next", "--explain").unwrapped
     #expect(unwritten.contains("not implemented yet: Start") && unwritten.contains(place), "\(unwritten)")
     try course.replace("panic(labkit.NotImplemented{ })", with: "", in: node)

@@ -15,13 +15,15 @@ struct OtherLanguageTests {
     example = String(try #require(page.firstMatch(of: /(?s)```javascript\n(.*?)```/)).1)
     try term.lab("start week0 --other")
     try term.write("cp main.js built.js\r\n", to: "week0/build.sh")
-    try term.write("# The shell stays between the bridge and the node.\r\nnode built.js; exit $?\r\n", to: "week0/run.sh")
+    try term.write(
+      "# The shell stays between the bridge and the node.\r\nnode built.js; exit $?\r\n", to: "week0/run.sh")
   }
 
   private func test(replacing old: String, with new: String) throws -> LabProcess.Result {
     try #require(example.contains(old))
     try term.write(example.replacing(old, with: new), to: "week0/main.js")
-    return try LabProcess.run("test", "0A", "--seed", "1", "--seeds", "1", "--shrink-for", "1s", in: term.folder)
+    return try LabProcess.run(
+      "test", "0A", "--seed", "1", "--seeds", "1", "--shrink-for", "1s", in: term.folder)
   }
 
   @Test func `The page's node is short, and passes week 0`() throws {
@@ -40,11 +42,20 @@ struct OtherLanguageTests {
   @Test(arguments: [
     (
       "Echoed: { text }", "Echoed: { text: 5 }",
-      ["effects[0].reply.Echoed.text is 5, but must be: string", #"lab wrote: {"event":"message""#, #"{"text":5}"#]
+      [
+        "effects[0].reply.Echoed.text is 5, but must be: string", #"lab wrote: {"event":"message""#,
+        #"{"text":5}"#,
+      ]
     ),
     ("const id = ++lastID;", "console.log('hi'); const id = 1;", ["standard error", "lab read: hi"]),
-    ("const id = ++lastID;", "const id = tea.cup;", ["exited with code 1", "ReferenceError: tea is not defined"]),
-    ("const id = ++lastID;", "require('fs').writeSync(2, 'x'); for (;;); const id = 1;", ["no return after 2 s"]),
+    (
+      "const id = ++lastID;", "const id = tea.cup;",
+      ["exited with code 1", "ReferenceError: tea is not defined"]
+    ),
+    (
+      "const id = ++lastID;", "require('fs').writeSync(2, 'x'); for (;;); const id = 1;",
+      ["no return after 2 s"]
+    ),
     ("const id = ++lastID;", "const id = 'x'.repeat(9 << 20); body.Echo.text = id;", ["limit of 16 MiB"]),
     ("console.log(", "process.stdout.write(", ["no newline after the answer", "lab read: {}"]),
     ("console.log(", "void (", ["no answer", "flush standard output", #"{"event":"hello"}"#]),
@@ -64,17 +75,24 @@ struct OtherLanguageTests {
     lab.signal(SIGKILL)
     _ = lab.wait()
     // It may stay a zombie where nothing reaps orphans.
-    #expect(LabProcess.waitUntil { (try? String(contentsOfFile: status, encoding: .utf8))?.contains(") Z ") != false })
+    #expect(
+      LabProcess.waitUntil {
+        (try? String(contentsOfFile: status, encoding: .utf8))?.contains(") Z ") != false
+      })
   }
 
   @Test(.needsSandbox) func `Its work is never run by the grader`() throws {
     try term.write(example, to: "week0/main.js")
     try term.write("touch '\(term.path("ran"))'", to: "week0/build.sh")
     let submitted = try LabProcess.run("submit", "week0", in: term.folder)
-    #expect(submitted.status == 64 && submitted.unwrapped.contains("only for practice"), "\(submitted.unwrapped)")
+    #expect(
+      submitted.status == 64 && submitted.unwrapped.contains("only for practice"), "\(submitted.unwrapped)")
 
     try term.write("weeks: {week0: {}}", to: "course.yaml")
-    try #require(try LabProcess.shell("mkdir class && tar czf class/ada.tar.gz week0 && cp -r week0 class/bo", in: term.folder).status == 0)
+    try #require(
+      try LabProcess.shell(
+        "mkdir class && tar czf class/ada.tar.gz week0 && cp -r week0 class/bo", in: term.folder
+      ).status == 0)
     let graded = try LabProcess.run("grade", "class", "--week", "week0", in: term.folder).unwrapped
     #expect(graded.contains(/ada .*held/) && graded.contains(/bo .*held/), "\(graded)")
     #expect(graded.contains("never runs a student's commands"), "\(graded)")

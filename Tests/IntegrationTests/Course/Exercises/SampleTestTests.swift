@@ -1,3 +1,4 @@
+import Builds
 import CourseFolder
 import Curriculum
 import Foundation

@@ -8,7 +8,7 @@ import Testing
 import Weeks
 
 struct CatchUpTests {
-  private static let suites = Suites.all.flatMap { $0.languages.map($0.written) }
+  private static let suites = Suites.all.flatMap(\.patchedEditions)
 
   private static func stages(of suite: Curriculum.Suite) -> [String] {
     CatchUpCode.availableStages(of: suite, in: LabProcess.repository)

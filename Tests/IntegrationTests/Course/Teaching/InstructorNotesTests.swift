@@ -25,9 +25,9 @@ struct InstructorNotesTests {
   /// show different output, which is a failure's screen, that failure is replayed in the other language.
   @Test(
     arguments: Sweep.cases(Array(Suites.all.indices), unit: { Suites.all[$0].week }, isSampled: { $0 == 0 }),
-    ProgrammingLanguages.all.indices)
+    0..<2)
   func `A demonstration prints what the notes say`(week: Int, code: Int) throws {
-    let suite = Suites.all[week].written(in: ProgrammingLanguages.all[code])
+    let suite = Suites.all[week].patchedEditions[code]
     let (own, other): (CourseLanguage, CourseLanguage) =
       (week + code).isMultiple(of: 2) ? (.english, .korean) : (.korean, .english)
     let (english, korean) = try (steps(of: suite, in: .english), steps(of: suite, in: .korean))
