@@ -14,6 +14,7 @@ struct PackageTests {
     "Grading": ["Course", "Explanation", "Simulation", "Support"],
     "Workshop": ["Course", "Grading", "Simulation", "Support"],
     "lab": ["Workshop", "Grading", "Weeks", "Course", "Live", "Explanation", "Simulation", "Support"],
+    "labbridge": ["Simulation"],
     "labdev": ["Weeks", "Course", "Explanation", "Simulation", "Support"],
   ]
 

@@ -77,13 +77,13 @@ extension ProgrammingLanguage {
   /// None.
   public func derivedFiles(of week: any WeekPackage) throws -> [String: Data] { [:] }
 
-  /// Throws if a command needs more of this language than the bridge gives.
-  package func requireNoBridge(for command: String) throws(UsageError) {
+  /// Throws if one of `lab`'s commands needs more of this language than the bridge gives.
+  package func requireNoBridge(for command: String...) throws(UsageError) {
     if base != nil { throw refusal(of: command) }
   }
 
-  func refusal(of command: String) -> UsageError {
-    UsageError("\(command) works only in Swift and Python, and not in \(title)")
+  func refusal(of command: [String]) -> UsageError {
+    UsageError("lab \(command.joined(separator: " ")) works only in Swift and Python, and not in \(title)")
   }
 
   /// Its name in a sentence.

@@ -25,7 +25,11 @@ package final class Bridge {
   }
 
   /// Serves `lab` until it closes its pipe.
-  package static func serve(program: String) {
+  package static func serve() {
+    // Swift cannot find a program's arguments in a sandbox, which has no proc file system.
+    guard let program = getenv("LAB_PROGRAM").map({ String(cString: $0) }) else {
+      return print("This program is run by lab. Type: lab test")
+    }
     lab_prepare_bridge()
     let bridge = Bridge(program: program)
     current = bridge

@@ -13,7 +13,7 @@ import TerminalOutput
 
 extension PackageCommand {
   func writeCatchUp(through name: String) throws {
-    try programming.language?.requireNoBridge(for: "lab package --catch-up")
+    try programming.language?.requireNoBridge(for: "package", "--solution-through")
     let code = try CatchUpCode(through: name, writtenIn: programming.applied)
     let suite = code.suite
     let path = output ?? code.name + ".tar.gz"

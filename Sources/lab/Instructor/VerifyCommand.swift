@@ -118,14 +118,14 @@ struct VerifyCommand: ParsableCommand {
       try verifier.verifyShortcuts(suite, in: code.language.map { [$0] } ?? suite.languages, base)
     }
     if checks.steps {
-      try suite.language.requireNoBridge(for: "lab verify --steps")
+      try suite.language.requireNoBridge(for: "verify", "--steps")
       let languages =
         suite.exercise == nil ? [suite.language] : Verifier.languages(of: suite, chosen: code.language)
       try verifier.verifySteps(suite, in: languages.filter { $0.base == nil }, base, isQuick: part.quick)
     }
     if checks.variants { try verifier.verifyVariants(suite, base) }
     if let count = checks.generate {
-      try suite.language.requireNoBridge(for: "lab verify --generate")
+      try suite.language.requireNoBridge(for: "verify", "--generate")
       try verifier.verifyGeneratedMutants(suite, base, count: count)
     }
     if !checks.variants && !hasOtherCheck {

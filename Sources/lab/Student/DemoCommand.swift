@@ -50,7 +50,7 @@ struct DemoCommand: ParsableCommand {
 
   /// The week in the selected language, or else in the first one that is installed.
   private func inLanguage(_ suite: Suite, prefersInterpreted: Bool = false) throws -> Suite {
-    try programming.language?.requireNoBridge(for: "lab demo")
+    try programming.language?.requireNoBridge(for: "demo")
     if programming.language != nil { return try programming.applied(to: suite) }
     let preferred = prefersInterpreted ? suite.languages.filter(\.isInterpreted) : []
     return (preferred + suite.languages).first { (try? $0.tools()) != nil }.map(suite.written) ?? suite

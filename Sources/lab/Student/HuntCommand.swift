@@ -58,7 +58,7 @@ struct HuntCommand: ParsableCommand {
     }
     let suite = try Lab.suite(in: course, named: week?.week)
     guard suite.exercise == nil else { throw UsageError("this does not work in an exercise") }
-    try suite.language.requireNoBridge(for: "lab hunt")
+    try suite.language.requireNoBridge(for: "hunt")
     Interrupt.catchAll()
     try Hunt.start(stage, of: suite, in: course, seed: Lab.parse(seed: seed) ?? .random(in: .min ... .max))
   }

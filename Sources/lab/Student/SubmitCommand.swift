@@ -258,8 +258,9 @@ struct SubmitCommand: ParsableCommand {
     lines.append(author ?? "  \(SubmissionForm.fileName)")
     // What the course handed out is nothing that anybody expects to be graded, and neither are texts and pictures.
     let handedOut = try suite.written(in: packed.sources.language).codeFolder(in: suite.starterFolder())
+    let derived = try packed.sources.language.derivedFiles(of: suite)
     let code = packed.sources.dropped.filter { file in
-      file.reason != .notSource
+      file.reason != .notSource && derived[file.path] == nil
         && !FileManager.default.contentsEqual(
           atPath: handedOut.appendingPathComponent(file.path).path,
           andPath: folder.appendingPathComponent(file.path).path)

@@ -24,7 +24,7 @@ struct GoPageTests {
     }
     #expect(pages.count >= 2 && !hints.isEmpty)
     let foreign =
-      /```python|```swift|<!--|\.py\b|\.swift\b|pytest|NotImplementedError|self\.|\bNone\b|dataclass/
+      /```python|```swift|<!--|\.py\b|\.swift\b|pytest|NotImplementedError|self\.\w|\bNone\b|dataclass/
     for text in pages + hints { #expect(text.matches(of: foreign).map(\.0) == [], "\(text.prefix(60))") }
   }
 

@@ -28,7 +28,7 @@ struct HostileGoTests {
     try course.shell(
       "mkdir class && mv week0-submission.tar.gz class/ada.tar.gz && echo 'weeks: {week0: {}}' > course.yaml")
 
-    // The build cannot see that this changes a package's variable.
+    // The build cannot see that this changes a package's variable. Every scenario of 0C restarts the server.
     try course.replace(
       "// A Server ", with: "var kept = &Server{numbers: map[int]int{}}\n\n// A Server ", in: server)
     try course.replace("return &Server{numbers: map[int]int{}}", with: "return kept", in: server)
@@ -41,7 +41,7 @@ struct HostileGoTests {
     )
 
     let graded = try course.lab("grade", "class", "--week", "week0", "--seeds", "5").output
-    #expect(graded.contains(/ada +5\/5/) && graded.contains(/bo +3\/5/), "\(graded)")
+    #expect(graded.contains(/ada +5\/5/) && graded.contains(/bo +2\/5/), "\(graded)")
     #expect(graded.contains(/cy +0\/5 .*internal\/cafe\/server.go/), "\(graded)")
   }
 

@@ -39,6 +39,7 @@ extension BridgedLanguage {
     let engine = EngineLibrary.file(for: program).deletingLastPathComponent()
     let bridge = BridgeProgram.file(besideEngine: engine)
     var variables = environment
+    variables["LAB_PROGRAM"] = isSandboxed ? Sandbox.nodeProgram : program
     // Swift's runtime is beside the engine.
     variables["LD_LIBRARY_PATH"] = [variables["LD_LIBRARY_PATH"], engine.path].compactMap(\.self)
       .joined(separator: ":")
@@ -66,7 +67,7 @@ extension BridgedLanguage {
   func versionNeeds(ofFiles paths: [String], in folder: URL) -> [VersionNeed] { [] }
 
   func debugger(for run: DebuggedRun) throws -> DebuggerInstructions {
-    throw refusal(of: "lab replay --debug")
+    throw refusal(of: ["replay", "--debug"])
   }
 
   func precompileLibrary(in course: any Workspace) {}

@@ -71,8 +71,8 @@ struct OtherLanguage: BridgedLanguage {
       let lines = result.output.split(whereSeparator: \.isNewline).prefix(Self.maxShownLines)
       throw BuildFailure(errors: lines.map { Text(fromProgram: String($0)) }, logFile: job.logFile)
     }
-    let script =
-      "#!/bin/sh\ncd \(copy.path.asShellWord) && exec /bin/sh -c \(command.asShellWord) \(Self.runScript)\nexit"
+    let words = ["exec", "/usr/bin/env", "-C", copy.path, "/bin/sh", "-c", command, Self.runScript]
+    let script = ["#!/bin/sh", words.map(\.asShellWord).joined(separator: " ")].joined(separator: "\n")
     let program = try finishProgram(Data(script.utf8), of: job)
     // Otherwise every run would wait for a program that does not answer at all.
     do { _ = try HostedProcess(program: program.path, runtime: self) } catch let trouble as ProgramTrouble {

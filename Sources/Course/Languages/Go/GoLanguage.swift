@@ -66,7 +66,7 @@ struct GoLanguage: BridgedLanguage {
   /// The library reports a panic itself, so this is one of the runtime's fatal errors, such as a stack overflow.
   func crash(printed: String, signal: Int32, reason: Text?) -> (text: Text, place: String?) {
     let lines = printed.split(separator: "\n")
-    guard let cause = lines.last(where: { $0.hasPrefix("fatal error: ") || $0.hasPrefix("panic: ") }) else {
+    guard let cause = lines.last(where: { $0.starts(with: /(fatal error|panic):/) }) else {
       return (lastLines(of: printed), nil)
     }
     let stack = stack(in: printed)

@@ -39,7 +39,7 @@ package struct ExploreRun {
 
   /// Shows each plan's result as it ends.
   package func perform(on screen: TestScreen) throws -> ExploreReport {
-    try suite.language.requireNoBridge(for: "lab explore")
+    try suite.language.requireNoBridge(for: "explore")
     var screen = screen
     screen.sources = course.sourceLocator(of: suite)
     for line in try course.bringUpToDate() { Screen.note(line) }

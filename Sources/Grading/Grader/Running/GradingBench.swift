@@ -52,8 +52,8 @@ public struct GradingBench: Sendable {
     if isSandboxed { try createFolder() }
     do {
       if isSandboxed { try buildTemplate() }
-      // A build does not show that an interpreter can load the engine, and a folder may have been closed since.
-      guard suite.language.isInterpreted || !closed.isEmpty else { return }
+      // A build does not show that an interpreter or the bridge starts, and a folder may have been closed since.
+      guard suite.language.isInterpreted || suite.language.base != nil || !closed.isEmpty else { return }
       try withProgram(of: GradedPackage.starter(of: suite)) {
         _ = try HostedProcess(program: $0.path, runtime: suite.language, isSandboxed: isSandboxed)
       }

@@ -25,7 +25,7 @@ struct GoStudentTests {
     for edit in Walkthrough(page).edits { try edit.apply(in: course.week) }
     let solution = LabProcess.repository.path + "/Solutions/Go/week0-lost-reply/internal/cafe"
     #expect(try course.shell("diff -r week0/internal/cafe '\(solution)'").output == "")
-    #expect(try course.lab("next").output.contains("Every stage of week0 is done"))
+    for stage in ["0A", "0B", "0C"] { #expect(try course.lab("next", stage).status == 0, "\(stage)") }
     #expect(try course.shell("cd week0 && $LAB_GO test ./...").status == 0)
   }
 

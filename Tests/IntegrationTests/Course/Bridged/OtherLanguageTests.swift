@@ -29,7 +29,8 @@ struct OtherLanguageTests {
   @Test func `The page's node is short, and passes week 0`() throws {
     #expect(example.split(separator: "\n", omittingEmptySubsequences: false).count < 80)
     try term.write(example, to: "week0/main.js")
-    #expect(try LabProcess.run("next", in: term.folder).output.contains("Every stage of week0 is done"))
+    #expect(try term.lab("test week0").contains("5 of 5 points"))
+    try term.lab("next 0C")
     #expect(try !term.files(in: "week0").contains("built.js"))
   }
 
@@ -94,7 +95,7 @@ struct OtherLanguageTests {
         "mkdir class && tar czf class/ada.tar.gz week0 && cp -r week0 class/bo", in: term.folder
       ).status == 0)
     let graded = try LabProcess.run("grade", "class", "--week", "week0", in: term.folder).unwrapped
-    #expect(graded.contains(/ada .*held/) && graded.contains(/bo .*held/), "\(graded)")
+    #expect(graded.contains("Held in week0: 2 files"), "\(graded)")
     #expect(graded.contains("never runs a student's commands"), "\(graded)")
     #expect(try !term.files(in: ".").contains("ran"))
   }
