@@ -70,6 +70,7 @@ package struct InstallTree {
       try FileManager.default.copyProgram(at: library, to: layout.libraries.appendingPathComponent(name))
     }
     try write(CurrentProcess.executable, to: layout.program, findingLibrariesIn: "$ORIGIN/../lib/lab")
+    guard (try? BridgeProgram.link(in: layout.libraries)) != true else { return }
     try write(
       BridgeProgram.file(), to: layout.libraries.appendingPathComponent(BridgeProgram.fileName),
       findingLibrariesIn: "$ORIGIN")

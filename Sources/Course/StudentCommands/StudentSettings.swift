@@ -119,7 +119,8 @@ package struct StudentSettings {
     guard !accepted.contains(suite.language.name) else { return }
     guard suite.language.id != ProgrammingLanguages.other.id else {
       return Screen.say(
-        "Work in another language is for practice, and is not graded. Begin with: lab read json-protocol")
+        "Work in another language is for practice, and is not graded. The handouts show their files and code in Python. Begin with: lab read json-protocol"
+      )
     }
     Screen.warn(
       "your course accepts \(suite.week) only in \(accepted.joined(separator: ", ")). Work in \(suite.language.name) is not graded unless your instructor makes an exception."

@@ -106,7 +106,7 @@ struct ReadCommand: ParsableCommand {
     }
     let listed = Lab.studentSettings.units.first { $0.week == suite.week } ?? suite
     var lines: [Text] = ["", "Stages: \(commands(listed.stages.map(\.id)))"]
-    if !suite.essays.isEmpty { lines.append("More pages: \(commands(suite.essaysInLanguage))") }
+    if !suite.essaysInLanguage.isEmpty { lines.append("More pages: \(commands(suite.essaysInLanguage))") }
     return lines + ["The manual: lab read \(Manual.index)"]
   }
 

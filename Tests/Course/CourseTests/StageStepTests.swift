@@ -41,7 +41,8 @@ struct StageStepTests {
   }
 
   @Test(arguments: stages) func `The starter has every visible test that a step names`(id: String) throws {
-    for suite in try editions(of: id) {
+    // A language with a base runs that one's tests.
+    for suite in try editions(of: id) where suite.language.base == nil {
       let tests = try Starter(suite).files.filter { $0.name.hasPrefix(suite.language.layout.testFolder) }
         .map { $0.name + String(decoding: $0.contents, as: UTF8.self) }
       for case .visibleTest(let name) in try Handout(suite, .english).steps(suite.stage(named: id)).map(

@@ -15,6 +15,28 @@ package enum BridgeProgram {
     return found
   }
 
+  /// Links it against the engine in a folder of libraries, because a second copy of LabKit would add 1 MB to the archive.
+  ///
+  /// - Returns: False if this `lab` has no list of the bridge's object files, as when it is installed.
+  package static func link(in libraries: URL) throws -> Bool {
+    let list = try file().appendingPathExtension("product").appendingPathComponent("Objects.LinkFileList")
+    guard let paths = try? String(contentsOf: list, encoding: .utf8).split(separator: "\n") else {
+      return false
+    }
+    let objects = paths.filter { !$0.contains("LabKit.build") && !$0.contains("LabKit.swiftmodule") }
+      .map { $0.trimmingCharacters(in: ["'"]) }
+    let options = ["--defsym=main=\(fileName)_main", "--strip-debug", "--gc-sections", "-rpath=$ORIGIN"]
+    return try Tool.run(
+      [
+        Toolchain.current().usersCompiler.path, "-no-toolchain-stdlib-rpath", "-L", libraries.path,
+        "-lLabKit",
+      ]
+        + options.flatMap { ["-Xlinker", $0] } + objects + [
+          "-o", libraries.appendingPathComponent(fileName).path,
+        ],
+      printingTo: nil)
+  }
+
   /// Copies it into a course folder, because the sandbox's user may be unable to read `lab`'s folder.
   static func install(in course: any Workspace) throws {
     let source = try file()

@@ -21,6 +21,10 @@ struct OtherLanguage: BridgedLanguage {
   let schemaPath: String = schemaFile
   let jplagName: String = "text"
   let terms: (timerHandler: String, unorderedCollection: Text) = ("timer", "a set or dictionary")
+  let unrepeatedRunAdvice: Text = """
+    Two runs of this seed differ, although their inputs are the same. Does a node read the system's clock or random \
+    numbers, or act in the order of a hash table? See: lab read json-protocol
+    """
   let minVersion: LanguageVersion = LanguageVersion(0, 0)
   let toolsSelection: String = ""
 
@@ -34,6 +38,11 @@ struct OtherLanguage: BridgedLanguage {
     let folder = path.split(separator: "/").dropLast().first ?? ""
     return path.hasPrefix(".") || path.hasSuffix(".md") || folder == "Handout"
       || outputFolders.contains(folder)
+  }
+
+  func spelling(ofBaseSpan span: String) -> String {
+    span.hasSuffix(PythonLanguage().layout.contractFile)
+      ? schemaPath : span.replacing("--python", with: "--" + id)
   }
 
   func tools() -> LanguageTools { LanguageTools(version: "sh", root: URL(fileURLWithPath: "/usr")) }
@@ -76,7 +85,7 @@ struct OtherLanguage: BridgedLanguage {
     let program = try finishProgram(Data(script.utf8), of: job)
     // Otherwise every run would wait for a program that does not answer at all.
     do { _ = try HostedProcess(program: program.path, runtime: self) } catch let trouble as ProgramTrouble {
-      throw BuildFailure(errors: [trouble.message])
+      throw BuildFailure(errors: ["The program was built, but failed when lab started it:", trouble.message])
     }
     return program
   }

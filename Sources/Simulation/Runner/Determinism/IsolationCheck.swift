@@ -102,11 +102,7 @@ public struct IsolationCheck: Sendable {
     let twice = run(scenario, seed, ordinary, recording: .trace, attempt: 2)
     if once.digest != twice.digest {
       let parting = parting(once, "first", twice, "second", of: scenario)
-      return finding(
-        """
-        Two runs of this seed differ, although their inputs are the same. Does a node read the system's clock or \
-        random numbers? Use the context's instead.
-        """, parting, once, twice)
+      return finding(runner.runtime.unrepeatedRunAdvice, parting, once, twice)
     }
     let apart = ordinary == .apart ? once : run(scenario, seed, .apart, recording: .trace)
     // A set of two has few orders: one run may well hit the same one.

@@ -25,7 +25,7 @@ struct LineExchange {
 
   /// A message with both lines below it.
   func explained(_ message: Text) -> Text {
-    let lines: [Text?] = [message, "lab wrote: \(event)", answer.map { "lab read: \($0)" }]
+    let lines: [Text?] = [message, "The event: \(event)", answer.map { "The answer: \($0)" }]
     return lines.compactMap(\.self).joined(by: "\n")
   }
 
@@ -40,8 +40,8 @@ struct LineExchange {
   func silence(_ place: Text, diagnosis: Text?) -> ProgramTrouble {
     let message: Text =
       answer == nil
-      ? "no answer \(place), and the program is waiting. Write one line for every event, and flush standard output."
-      : "no newline after the answer \(place), and the program is waiting. End the line, and flush standard output."
+      ? "the program has not answered, and is waiting \(place). Write one line for every event, and flush standard output."
+      : "the answer has no newline, and the program is waiting \(place). End the line, and flush standard output."
     return ProgramTrouble(outcome: .hung, message: explained(message), diagnosis: diagnosis)
   }
 }

@@ -10,6 +10,8 @@ public protocol ProgramRuntime: Sendable {
   var processorTimeFactor: Int { get }
   /// What messages call the handler of timers, and a collection whose order differs between processes.
   var terms: (timerHandler: String, unorderedCollection: Text) { get }
+  /// What to say if two runs with the same inputs differ.
+  var unrepeatedRunAdvice: Text { get }
 
   /// How to start a built program.
   func launch(_ program: String, isSandboxed: Bool, usesRandomHashing: Bool) throws -> ProgramLaunch
@@ -21,6 +23,16 @@ public protocol ProgramRuntime: Sendable {
   func stack(in printed: String) -> [StudentCall]
   /// A `file:line` from the program's debug information as the student knows it; nil if it is not the student's code.
   func studentPlace(_ place: String) -> String?
+}
+
+extension ProgramRuntime {
+  /// For a language whose hash order `lab` fixes.
+  public var unrepeatedRunAdvice: Text {
+    """
+    Two runs of this seed differ, although their inputs are the same. Does a node read the system's clock or \
+    random numbers? Use the context's instead.
+    """
+  }
 }
 
 /// How a program is started.

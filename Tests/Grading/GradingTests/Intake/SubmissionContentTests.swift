@@ -114,7 +114,8 @@ struct SubmissionContentTests {
     let twice = HandMadeArchive.zip([Self.inner("a.zip", once)])
     #expect(
       try refusal([Self.inner("b.zip", twice)])
-        == .inArchive("b.zip", .noSources(expected: ["Sources/Raft/", "src/raft/"], archive: "a.zip")))
+        == .inArchive(
+          "b.zip", .noSources(expected: ["Sources/Raft/", "src/raft/", "internal/raft/"], archive: "a.zip")))
     #expect(try refusal((1...9).map { Self.inner("\($0).zip", once) }) == .tooManyArchives(most: 8))
     let many = HandMadeArchive.zip((1...600).map { ZipEntry("Sources/Raft/\($0).swift") })
     #expect(

@@ -79,7 +79,10 @@ struct GradedSourcesTests {
   @Test("a submission without the week's sources is told where they belong")
   func nothing() throws {
     for files in [[:], ["week2/Sources/Store/x.swift": "a"], ["Raft.swift": "a"]] {
-      #expect(throws: SubmissionRefusal.noSources(expected: ["Sources/Raft/", "src/raft/"], archive: nil)) {
+      #expect(
+        throws: SubmissionRefusal.noSources(
+          expected: ["Sources/Raft/", "src/raft/", "internal/raft/"], archive: nil)
+      ) {
         try GradedSources(submitted(files), for: Suites.week1)
       }
     }

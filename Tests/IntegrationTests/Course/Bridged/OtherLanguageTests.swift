@@ -44,11 +44,11 @@ struct OtherLanguageTests {
     (
       "Echoed: { text }", "Echoed: { text: 5 }",
       [
-        "effects[0].reply.Echoed.text is 5, but must be: string", #"lab wrote: {"event":"message""#,
+        "effects[0].reply.Echoed.text is 5, but must be: string", #"The event: {"event":"message""#,
         #"{"text":5}"#,
       ]
     ),
-    ("const id = ++lastID;", "console.log('hi'); const id = 1;", ["standard error", "lab read: hi"]),
+    ("const id = ++lastID;", "console.log('hi'); const id = 1;", ["standard error", "The answer: hi"]),
     (
       "const id = ++lastID;", "const id = tea.cup;",
       ["exited with code 1", "ReferenceError: tea is not defined"]
@@ -58,8 +58,8 @@ struct OtherLanguageTests {
       ["no return after 2 s"]
     ),
     ("const id = ++lastID;", "const id = 'x'.repeat(9 << 20); body.Echo.text = id;", ["limit of 16 MiB"]),
-    ("console.log(", "process.stdout.write(", ["no newline after the answer", "lab read: {}"]),
-    ("console.log(", "void (", ["no answer", "flush standard output", #"{"event":"hello"}"#]),
+    ("console.log(", "process.stdout.write(", ["answer has no newline", "The answer: {}"]),
+    ("console.log(", "void (", ["has not answered", "flush standard output", #"{"event":"hello"}"#]),
   ])
   func `A wrong answer is explained`(old: String, new: String, expected: [String]) throws {
     let result = try test(replacing: old, with: new)
