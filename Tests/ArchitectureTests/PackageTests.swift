@@ -80,7 +80,7 @@ struct PackageTests {
   }
 
   @Test func `The architecture page names every module`() throws {
-    let page = try SourceFile.text(of: "Labs/Manual/Author/architecture.md")
+    let page = try SourceFile.text(of: "Labs/Manual/Contributor/architecture.md")
     let names = modules.filter { $0.group != nil && !$0.path.contains("/Weeks/") }.map(\.name)
     #expect(names.filter { !page.contains("`\($0)`") } == [])
   }
