@@ -29,7 +29,7 @@ package struct Starter {
       var contents = try Data(contentsOf: file)
       // A language's own page has its names already.
       if Self.isPage(name), code == shared || !own.contains(name) {
-        contents = Data(renderer.render(try DecodedText.withUnixLineEnds(of: file)).utf8)
+        contents = Data(renderer.render(try FileText.withUnixLineEnds(of: file)).utf8)
       }
       // A hidden file would not travel with the course's files.
       return (name == "gitignore" ? ".gitignore" : name, contents)

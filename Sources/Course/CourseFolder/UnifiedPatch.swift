@@ -41,7 +41,7 @@ public struct UnifiedPatch {
     var path: String?
     var hunk: Hunk?
     func close() { if let path, let hunk { hunks.append((path, hunk)) } }
-    var lines = try DecodedText.withUnixLineEnds(of: file).components(separatedBy: "\n")
+    var lines = try FileText.withUnixLineEnds(of: file).components(separatedBy: "\n")
     while lines.last == "" { lines.removeLast() }
     for (position, line) in zip(1..., lines) {
       if line.hasPrefix("--- ") {

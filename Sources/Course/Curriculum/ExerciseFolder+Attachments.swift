@@ -58,7 +58,7 @@ extension ExerciseFolder {
   }
 
   private mutating func readModule(at path: String) throws {
-    sources[path] = try DecodedText.withUnixLineEnds(of: url.appendingPathComponent(path))
+    sources[path] = try FileText.withUnixLineEnds(of: url.appendingPathComponent(path))
   }
 
   private mutating func readData(at path: String) throws {

@@ -27,9 +27,9 @@ extension ExerciseFolder {
 }
 
 extension Data {
-  /// A file's lines without what editors change by themselves: the encoding, line ends, trailing spaces and blank lines.
+  /// A file's lines without what editors change by themselves: a byte order mark, line ends, trailing spaces and blank lines.
   package var codeLines: [Substring] {
-    let text = (try? DecodedText(self).text) ?? String(decoding: self, as: UTF8.self)
+    let text = String(decoding: self, as: UTF8.self).trimmingPrefix("\u{FEFF}")
     return text.split(whereSeparator: \.isNewline).compactMap { line in
       line.lastIndex { !$0.isWhitespace }.map { line[...$0] }
     }

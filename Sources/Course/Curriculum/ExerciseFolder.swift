@@ -82,7 +82,7 @@ package struct ExerciseFolder: Sendable, Equatable {
       FileManager.default.fileExists(atPath: url.appendingPathComponent($0).path)
     }
     for path in optional + [CheckProgram.mainFile, contract] {
-      sources[path] = try DecodedText.withUnixLineEnds(of: url.appendingPathComponent(path))
+      sources[path] = try FileText.withUnixLineEnds(of: url.appendingPathComponent(path))
     }
   }
 

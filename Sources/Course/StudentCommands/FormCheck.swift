@@ -27,12 +27,12 @@ package struct FormCheck {
   /// On a terminal, asks for the answers that an incomplete form lacks. Each is saved at once.
   package func askForMissingAnswers(of suite: Suite) throws {
     guard Prompt.isAvailable else { return }
-    let saved = try? DecodedText(Data(contentsOf: file(of: suite))).text
-    guard saved != nil || !FileManager.default.fileExists(atPath: file(of: suite).path) else { return }
+    let exists = FileManager.default.fileExists(atPath: file(of: suite).path)
+    let saved = exists ? try FileText.withUnixLineEnds(of: file(of: suite)) : nil
     var text = withStudent(
       saved ?? SubmissionForm.empty(suite, course.language, hours: nil, asksForTeam: asksForTeam))
     if text != saved { try save(text, of: suite) }
-    let form = SubmissionForm(Data(text.utf8))
+    let form = SubmissionForm(text)
     guard !form.open.isEmpty else { return }
     Screen.note(
       "A few questions first. Your answers go into \(course.displayPrefix(of: suite) + SubmissionForm.fileName)."
@@ -64,7 +64,7 @@ package struct FormCheck {
         Fill in \(name), which has just been written for you, then type again: lab submit \(work)
         """)
     }
-    let open = SubmissionForm(written).open
+    let open = try SubmissionForm(file: written).open
     guard open.isEmpty else {
       let titles = open.map { "\"\($0.title(course.language))\"" }.joined(separator: ", ")
       throw UsageError(
@@ -91,7 +91,7 @@ package struct FormCheck {
   }
 
   private func withStudent(_ form: String) -> String {
-    guard let student, SubmissionForm(Data(form.utf8)).answers[.author] == nil else { return form }
+    guard let student, SubmissionForm(form).answers[.author] == nil else { return form }
     return SubmissionForm.text(form, adding: student, to: .author, in: course.language)
   }
 

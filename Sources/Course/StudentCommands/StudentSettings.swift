@@ -84,10 +84,7 @@ package struct StudentSettings {
   private static func settings(at path: String, weeks: [CourseWeek], wasChecked: Bool) throws
     -> CourseSettings
   {
-    let text: String
-    do { text = try DecodedText(InputData.contents(ofFile: path)).text } catch {
-      throw SettingsError(file: path, line: error.line, words: error.reason)
-    }
+    let text = try FileText.ofSettings(at: path)
     let settings = try CourseSettings(
       text, file: CourseSettings.fileName, course: weeks, skipsUnknownWork: true)
     let hasTypo = settings.skippedNames.contains { name in

@@ -65,7 +65,7 @@ public struct GradedSources: Sendable, Equatable {
     self.isStarter = isStarter
     self.dropped = dropped.sorted { $0.path < $1.path }
     digest = Self.digest(of: files)
-    form = submitted.files[root + SubmissionForm.fileName].map(SubmissionForm.init)
+    form = try submitted.files[root + SubmissionForm.fileName].map(SubmissionForm.init(file:))
     label = SubmissionLabel(manifest: submitted.files[root + SubmissionLabel.fileName], form: form)
   }
 

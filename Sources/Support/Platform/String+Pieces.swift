@@ -15,3 +15,8 @@ extension String {
     }
   }
 }
+
+extension Unicode.Scalar {
+  /// Whether this is a precomposed Korean syllable.
+  package var isHangul: Bool { (0xAC00...0xD7A3).contains(value) }
+}

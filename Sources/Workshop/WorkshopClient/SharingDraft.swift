@@ -39,8 +39,7 @@ package struct SharingDraft {
       throw UsageError(error.text(about: "\(suite.week)/"))
     }
     return files.reduce(into: [:]) { texts, file in
-      texts[suite.week + "/" + file.key] =
-        (try? DecodedText(file.value).text) ?? String(decoding: file.value, as: UTF8.self)
+      texts[suite.week + "/" + file.key] = String(decoding: file.value, as: UTF8.self)
     }
   }
 

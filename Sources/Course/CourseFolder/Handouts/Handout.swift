@@ -82,7 +82,7 @@ public struct Handout: Sendable {
     for source in [suite.codeFolder(in: folder), folder] {
       for language in [language, .english] {
         let file = source.appendingPathComponent(language.fileName(name))
-        guard var text = try? DecodedText.withUnixLineEnds(of: file) else { continue }
+        guard var text = try? FileText.withUnixLineEnds(of: file) else { continue }
         if suite.exercise != nil { text = normalized(text, at: language.fileName(name)) }
         return source == folder ? PageRenderer(suite, folder: folder).render(text) : text
       }

@@ -73,7 +73,7 @@ extension ExerciseFolder {
 
   private func imageLinks(among files: [String]) throws -> [(page: String, image: String)] {
     try files.filter { Starter.isPage($0) && Self.isInPageOrCode($0) }.flatMap { page in
-      PageImages(in: try DecodedText.withUnixLineEnds(of: url.appendingPathComponent(page)), at: page).paths
+      PageImages(in: try FileText.withUnixLineEnds(of: url.appendingPathComponent(page)), at: page).paths
         .map { (page, $0) }
     }
   }

@@ -91,7 +91,7 @@ struct OtherLanguage: BridgedLanguage {
   }
 
   /// An editor on Windows may have saved the script.
-  private func commands(in script: URL) throws -> String { try DecodedText.withUnixLineEnds(of: script) }
+  private func commands(in script: URL) throws -> String { try FileText.withUnixLineEnds(of: script) }
 
   /// Unchanged files keep their times, and earlier results stay, so that the student's tool can build incrementally.
   private func update(_ copy: URL, with sources: [String], of job: BuildJob) throws {

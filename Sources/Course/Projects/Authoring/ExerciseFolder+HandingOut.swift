@@ -15,7 +15,7 @@ extension ExerciseFolder {
     let publicText = Self.withoutLayout((copy.sources.values + [manifest]).joined(separator: ";"))
     for path in catalogPaths() {
       let entries = Catalog.entries(
-        in: try DecodedText.withUnixLineEnds(of: url.appendingPathComponent(path)))
+        in: try FileText.withUnixLineEnds(of: url.appendingPathComponent(path)))
       let kept = entries.filter { publicText.contains(Self.withoutLayout(Self.quoted($0.key))) }
       let text = kept.sorted { $0.key < $1.key }.map {
         "msgid \(Self.quoted($0.key))\nmsgstr \(Self.quoted($0.value))\n"

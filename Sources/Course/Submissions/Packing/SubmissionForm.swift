@@ -68,7 +68,7 @@ public struct SubmissionForm: Sendable, Equatable {
   }
 
   /// More than anybody reads.
-  private static let mostBytes = 100_000
+  private static let maxCharacters = 100_000
 
   /// The answers that are there. Comments are none.
   public let answers: [Question: String]
@@ -83,12 +83,19 @@ public struct SubmissionForm: Sendable, Equatable {
     answers[.hours]?.firstMatch(of: /\d+(?:[.,]\d+)?/).flatMap { Double($0.output.replacing(",", with: ".")) }
   }
 
+  /// Reads a submitted form. Throws if it is not text, because its student id and team would be lost.
+  public init(file: Data) throws(SubmissionRefusal) {
+    guard let text = try? FileText.decode(file) else {
+      throw .unsupported("has a \(Self.fileName) that is not UTF-8 text", instead: "Save it as UTF-8")
+    }
+    self.init(text)
+  }
+
   /// Reads a form in any of the course's languages, whatever the order of its headings.
-  public init(_ file: Data) {
-    let start = file.prefix(Self.mostBytes)
-    let pieces = ((try? DecodedText(start).text) ?? String(decoding: start, as: UTF8.self))
-      .replacing("\u{FEFF}", with: "").replacing("\r\n", with: "\n").replacing("\r", with: "\n").components(
-        separatedBy: "<!--")
+  public init(_ form: String) {
+    let pieces = String(form.unicodeScalars.prefix(Self.maxCharacters))
+      .replacing("\u{FEFF}", with: "").replacing("\r\n", with: "\n").replacing("\r", with: "\n")
+      .components(separatedBy: "<!--")
     let text = pieces.enumerated().map { offset, piece in
       offset == 0 ? piece : piece.components(separatedBy: "-->").dropFirst().joined(separator: "-->")
     }.joined()

@@ -63,7 +63,7 @@ struct ExerciseWeaknesses {
       guard suite.stages.contains(where: { $0.id == stage }) else {
         return "\(path) is handed out, but there is no stage \(stage). Rename or delete it."
       }
-      let lines = try DecodedText.withUnixLineEnds(of: folder.appendingPathComponent(name))
+      let lines = try FileText.withUnixLineEnds(of: folder.appendingPathComponent(name))
         .components(separatedBy: "\n")
       return lines.firstIndex(where: inherited.contains).map {
         "\(path):\($0 + 1): this is still the template's hint on unique ids. Rewrite or delete it."

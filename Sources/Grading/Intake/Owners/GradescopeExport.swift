@@ -36,7 +36,7 @@ package struct GradescopeExport {
     }
     let document: Node?
     do {
-      document = try compose(yaml: DecodedText(Data(contentsOf: URL(fileURLWithPath: file))).text, .basic)
+      document = try compose(yaml: FileText.decode(Data(contentsOf: URL(fileURLWithPath: file))), .basic)
     } catch {
       throw SettingsError(
         file: file, line: nil,

@@ -29,7 +29,7 @@ public struct PrivateScenarios: Sendable {
 
   /// Reads a file.
   public init(reading path: String, course: [Suite]) throws(SettingsError) {
-    try self.init(DecodedText(contentsOfFile: path).text, file: path, course: course)
+    try self.init(FileText.ofSettings(at: path), file: path, course: course)
   }
 
   /// Reads YAML that maps the id of each scenario to its keys.

@@ -36,27 +36,15 @@ public struct SettingsFile: Sendable {
   public init(reading path: String, weeks: [CourseWeek], skipsUnknownWork: Bool = false) throws(SettingsError)
   {
     let name = (path as NSString).lastPathComponent
-    let decoded = try DecodedText(contentsOfFile: path)
-    var settings = try CourseSettings(
-      decoded.text, file: name, course: weeks, skipsUnknownWork: skipsUnknownWork)
-    if let encoding = decoded.inferredEncoding {
-      settings.warnings.append("\(name) is not UTF-8, and was read as \(encoding)")
-    }
-    self.init(settings: settings, text: decoded.text, remark: nil)
+    let text = try FileText.ofSettings(at: path)
+    let settings = try CourseSettings(text, file: name, course: weeks, skipsUnknownWork: skipsUnknownWork)
+    self.init(settings: settings, text: text, remark: nil)
   }
 
   private init(settings: CourseSettings, text: String, remark: String?) {
     self.settings = settings
     self.text = text
     self.remark = remark
-  }
-}
-
-extension DecodedText {
-  init(contentsOfFile path: String) throws(SettingsError) {
-    do { try self.init(InputData.contents(ofFile: path)) } catch {
-      throw SettingsError(file: path, line: error.line, words: error.reason)
-    }
   }
 }
 

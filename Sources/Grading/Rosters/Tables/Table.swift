@@ -42,12 +42,15 @@ package struct Table {
         line: nil, reason: "it is an .xls file or has a password. Save it as .xlsx or CSV, without a password"
       )
     }
-    let decoded = try DecodedText(file)
-    guard decoded.text.first(where: { !$0.isWhitespace }) != "<" else {
+    let text: String
+    do { text = try FileText.decode(file) } catch {
+      throw Problem(line: error.line, reason: error.reason + " (\"CSV UTF-8\" in Excel) or as .xlsx")
+    }
+    guard text.first(where: { !$0.isWhitespace }) != "<" else {
       throw Problem(
         line: nil, reason: "it is HTML or XML. Open it in a spreadsheet and save it as .xlsx or CSV")
     }
-    rows = try CommaSeparatedValues(decoded.text).rows
-    remarks = decoded.inferredEncoding.map { ["it is not UTF-8, and was read as \($0)"] } ?? []
+    rows = try CommaSeparatedValues(text).rows
+    remarks = []
   }
 }

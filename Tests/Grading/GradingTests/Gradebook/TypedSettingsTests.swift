@@ -73,10 +73,18 @@ struct TypedSettingsTests {
       try CourseSettings(CourseSettings.example, file: "", weeks: (1...4).map { "week\($0)" }).warnings == [])
   }
 
-  @Test func `The file may be UTF-16, CP949 or have a byte order mark`() throws {
-    let rest = Array(Self.clean.drop { $0 != "\n" }.utf8)
+  @Test func `A file in another encoding is refused by name`() throws {
+    let course = try ClassFolder()
+    try course.folder.write("course.yaml", Array("grace: 0\ncourse: ".utf8) + [0xBA, 0xD0, 0xBB, 0xEA])
+    let error = #expect(throws: SettingsError.self) {
+      try SettingsFile(beside: course.gradebook, weeks: SampleClass.weeks)
+    }
+    #expect(error?.description.hasSuffix("course.yaml:2: it is not UTF-8 text. Save it as UTF-8") == true)
+  }
+
+  @Test func `The file may be UTF-8 or UTF-16 with a byte order mark`() throws {
     let files: [[UInt8]] = [
-      Array(("\u{FEFF}" + Self.clean).utf8), Array("course: ".utf8) + [0xBA, 0xD0, 0xBB, 0xEA] + rest,
+      Array(("\u{FEFF}" + Self.clean).utf8),
       Array(
         try #require(("\u{FEFF}" + Self.clean.replacing("\n", with: "\r\n")).data(using: .utf16LittleEndian))),
     ]

@@ -43,9 +43,16 @@ struct RosterTests {
   }
 
   private static let encoded: [[UInt8]] = [
-    cp949, workbook(),
+    workbook(),
     [0xFF, 0xFE] + clean.replacing(",", with: "\t").utf16.flatMap { [UInt8($0 & 255), UInt8($0 >> 8)] },
-    clean.utf16.flatMap { [UInt8($0 >> 8), UInt8($0 & 255)] },
+    [0xFE, 0xFF] + clean.utf16.flatMap { [UInt8($0 >> 8), UInt8($0 & 255)] },
+  ]
+
+  /// CP949, Windows-1252, UTF-16 without a mark, UTF-32, and UTF-16 with half a surrogate pair.
+  private static let refused: [[UInt8]] = [
+    cp949, Array("id,name\n1,Ren".utf8) + [0xE9] + Array("e\n".utf8), "id\n1\n".utf8.flatMap { [$0, 0] },
+    [0xFF, 0xFE, 0, 0] + "id\n1\n".utf8.flatMap { [$0, 0, 0, 0] },
+    [0xFF, 0xFE] + "id\n1".utf8.flatMap { [$0, 0] } + [0, 0xD8, 0x31, 0],
   ]
 
   private func read(_ text: String) throws -> Roster { try Roster(Data(text.utf8), name: "r") }
@@ -72,14 +79,14 @@ struct RosterTests {
     #expect(try Roster(Data(Self.encoded[index]), name: "r").students == Self.expected)
   }
 
-  @Test func `An inferred encoding and an ignored column are named`() throws {
-    let roster = try Roster(Data("id,name,Major\n1,Ren".utf8) + [0xE9] + Data("e,CS\n".utf8), name: "r")
-    #expect(roster.students.map(\.name) == ["Renée"])
-    #expect(
-      roster.remarks == [
-        "r: it is not UTF-8, and was read as Windows-1252 (Western European)",
-        "r: ignored columns: Major",
-      ])
+  @Test(arguments: refused.indices)
+  func `No other encoding is guessed`(index: Int) throws {
+    let error = #expect(throws: Roster.Trouble.self) { try Roster(Data(Self.refused[index]), name: "class.csv") }
+    #expect(try "\(#require(error))".contains(/^class\.csv.*Save it as UTF-8 .* or as \.xlsx/))
+  }
+
+  @Test func `An ignored column is named`() throws {
+    #expect(try read("id,name,Major\n1,Renée,CS\n").remarks == ["r: ignored columns: Major"])
   }
 
   @Test(arguments: [

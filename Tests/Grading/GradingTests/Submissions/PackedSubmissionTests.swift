@@ -13,7 +13,15 @@ struct PackedSubmissionTests {
     throws
   {
     let file = try #require(["## Team", "조하늘", ""].joined(separator: newline).data(using: encoding))
-    #expect(SubmissionForm(file).answers[.team] == "조하늘")
+    #expect(try SubmissionForm(file: file).answers[.team] == "조하늘")
+  }
+
+  @Test func `A form in another encoding is held, and not read without its team`() throws {
+    let refusal = #expect(throws: SubmissionRefusal.self) {
+      try SubmissionForm(file: Data("## Team\nRen".utf8) + [0xE9] + Data("e\n".utf8))
+    }
+    #expect(refusal?.text.english == "has a SUBMISSION.md that is not UTF-8 text. Save it as UTF-8")
+    #expect(refusal?.isCertain == false)
   }
 
   private let form = Data(
@@ -73,9 +81,9 @@ struct SubmissionFormTests {
     "an empty form has no answer but the hours that lab knows, in each language",
     arguments: CourseLanguage.allCases)
   func empty(language: CourseLanguage) {
-    let unknown = SubmissionForm(Data(SubmissionForm.empty(Suites.week1, language, hours: nil).utf8))
+    let unknown = SubmissionForm(SubmissionForm.empty(Suites.week1, language, hours: nil))
     #expect(unknown.open == [.collaborators, .tools, .hours])
-    let known = SubmissionForm(Data(SubmissionForm.empty(Suites.week1, language, hours: 7.25).utf8))
+    let known = SubmissionForm(SubmissionForm.empty(Suites.week1, language, hours: 7.25))
     #expect(known.open == [.collaborators, .tools])
     #expect(known.hours.map { abs($0 - 7.25) < 0.1 } == true)
   }
@@ -83,7 +91,7 @@ struct SubmissionFormTests {
   @Test("answers are read whatever the order and the ends of lines; comments and unknown headings are none")
   func answers() {
     let text = "intro\r\n# what was HARD\r\n a \r\n b\r\n## Hours\n<!--\n9\n-->\n## Other\nx\n## 사용한 도구\n없음"
-    let form = SubmissionForm(Data(text.utf8))
+    let form = SubmissionForm(text)
     #expect(form.answers == [.difficulties: "a \n b", .tools: "없음"])
     #expect(form.open == [.collaborators, .hours])
     #expect(form.hours == nil)

@@ -128,7 +128,7 @@ struct StudentArchiveTests {
     let folder = try Scratch.folder()
     let line = """
       printf 'time_zone: Asia/Seoul\\nweeks:\\n  week1:\\n    due: 2026년 12월 20일\\n' > course.yaml
-      printf '학번,이름\\n1,한글\\n' | iconv -t CP949 > class.csv
+      printf '학번,이름\\n1,한글\\n' | iconv -t UTF-16 > class.csv
       export LC_ALL=de_DE.UTF-8 TZ=Europe/Berlin
       lab gradebook roster class.csv && lab gradebook 1
       """
