@@ -63,8 +63,7 @@ package struct InstallArchive {
       "tar", "--create", output.pathExtension == "xz" ? "--xz" : "--gzip", "--sort=name", "--owner=0",
       "--group=0", "--numeric-owner", "--file", partial.path, "--directory", work.path, topFolder,
     ])
-    // The line begins with a backslash if the name in it is escaped.
-    let checksum = try Tool.output(of: ["sha256sum", partial.path]).drop { $0 == "\\" }.prefix(64)
+    let checksum = SHA256.hexadecimal(try Data(contentsOf: partial))
     try FileSystem.rename(partial.path, to: output.path)
     try Data("\(checksum)  \(output.lastPathComponent)\n".utf8).write(
       to: Self.checksumFile(of: output), options: .atomic)

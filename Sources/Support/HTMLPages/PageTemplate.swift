@@ -24,7 +24,7 @@ public enum PageTemplate {
     let keys = try scripts.map(text).joined().components(separatedBy: "t(\"").dropFirst()
       .map { String($0.prefix { $0 != "\"" }) }
     let entries = keys.reduce(into: [String: String]()) { $0[$1] = translator.catalog[$1] }
-    return PageText.data(json: try JSONEncoder(texts: .localized).encode(entries))
+    return try PageText.data(json: JSONEncoder(texts: .localized).encode(entries))
   }
 
   private static func markup(for name: String) throws -> String {

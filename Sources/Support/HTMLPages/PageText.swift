@@ -1,3 +1,4 @@
+import Foundation
 import Localization
 
 /// Makes words that a student's code has chosen safe to stand in a page, and visible as what they are.
@@ -54,69 +55,20 @@ package enum PageText {
   /// A JSON document as it may stand in a script element, its texts visible and cut like those of `visible`.
   ///
   /// No `<` is left in it, so that no text can end the element or open a comment; outside texts JSON has none.
-  package static func data(json: some Sequence<UInt8>) -> String {
-    var result: [UInt8] = []
-    result.reserveCapacity(json.underestimatedCount)
-    var scalars = String(decoding: Array(json), as: UTF8.self).unicodeScalars.makeIterator()
-    var isText = false
-    var count = 0
-    func put(_ text: String) {
-      if count <= longestText { result.append(contentsOf: text.utf8) }
+  package static func data(json: Data) throws -> String {
+    let document = withVisibleTexts(try JSONSerialization.jsonObject(with: json))
+    let encoded = try JSONSerialization.data(withJSONObject: document, options: [.sortedKeys, .withoutEscapingSlashes])
+    // As bytes, because a combining mark would hide the "<" before it from a search for characters.
+    return String(decoding: encoded.replacing("<".utf8, with: "\\u003c".utf8), as: UTF8.self)
+  }
+
+  private static func withVisibleTexts(_ value: Any) -> Any {
+    switch value {
+    case let text as String: visible(text)
+    case let list as [Any]: list.map(withVisibleTexts)
+    case let object as [String: Any]: Dictionary(object.map { (visible($0), withVisibleTexts($1)) }) { $1 }
+    default: value
     }
-    while let scalar = scalars.next() {
-      // Nearly all there is.
-      if isText, count < longestText, (97...122).contains(scalar.value) || (48...57).contains(scalar.value) {
-        count += 1
-        result.append(UInt8(truncatingIfNeeded: scalar.value))
-        continue
-      }
-      guard isText else {
-        isText = scalar == "\""
-        count = 0
-        result.append(contentsOf: scalar.utf8Bytes)
-        continue
-      }
-      if scalar == "\"" {
-        if count > longestText {
-          result.append(contentsOf: cutMarker(for: count).utf8)
-        }
-        isText = false
-        result.append(UInt8(ascii: "\""))
-        continue
-      }
-      count += 1
-      if scalar == "\\" {
-        guard let escape = scalars.next() else { break }
-        var value: UInt32 = 0
-        switch escape {
-        case "u":
-          for _ in 0..<4 { value = value << 4 | UInt32(scalars.next()?.hexDigit ?? 0) }
-        case "n": value = 10
-        case "t": value = 9
-        case "r": value = 13
-        case "b": value = 8
-        case "f": value = 12
-        default: value = escape.value
-        }
-        if value == 10 {
-          put("\\n")
-        } else if let known = Unicode.Scalar(value), !known.isHidden, known != "<" {
-          put(known == "\"" || known == "\\" ? "\\" + String(known) : String(known))
-        } else if value == 60 {
-          put("\\u003c")
-        } else {
-          // Half of a surrogate pair, too, is shown by its number.
-          put("\\" + name(of: value))
-        }
-      } else if scalar == "<" {
-        put("\\u003c")
-      } else if scalar.isHidden {
-        put("\\" + name(of: scalar.value))
-      } else {
-        put(String(scalar))
-      }
-    }
-    return String(decoding: result, as: UTF8.self)
   }
 
   private static func cutMarker(for count: Int) -> String {
@@ -134,8 +86,4 @@ extension Unicode.Scalar {
     default: false
     }
   }
-
-  fileprivate var hexDigit: Int? { Character(self).hexDigitValue }
-
-  fileprivate var utf8Bytes: String.UTF8View { String(self).utf8 }
 }

@@ -18,6 +18,13 @@ public struct SHA256: Sendable {
     return hash.hexadecimal
   }
 
+  /// The digest of some bytes.
+  static func of(_ bytes: some Collection<UInt8>) -> [UInt8] {
+    var hash = SHA256()
+    hash.update(bytes)
+    return hash.finalized()
+  }
+
   /// The digest of all that has come, in hexadecimal.
   public var hexadecimal: String {
     finalized().map { String($0 >> 4, radix: 16) + String($0 & 15, radix: 16) }.joined()

@@ -79,18 +79,7 @@ public struct Markdown {
 
   /// Breaks between words; all lines but the first are shorter by what they hang.
   private func wrap(_ words: [Word], to width: Int, hanging: Int = 0) -> [[Word]] {
-    var result: [[Word]] = []
-    var line: [Word] = []
-    for word in words {
-      let limit = max(20, result.isEmpty ? width : width - hanging)
-      if !line.isEmpty, Self.columns(of: line) + 1 + word.columns > limit {
-        let movesNumber = line.count > 1 && word.plain.isUnit(after: line[line.count - 1].plain)
-        result.append(line.dropLast(movesNumber ? 1 : 0))
-        line = line.suffix(movesNumber ? 1 : 0)
-      }
-      line.append(word)
-    }
-    return line.isEmpty ? result : result + [line]
+    words.wrapped(toColumns: max(20, width), then: max(20, width - hanging), text: \.plain)
   }
 
   // MARK: Tables

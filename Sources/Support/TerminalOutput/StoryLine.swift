@@ -28,25 +28,10 @@ public struct StoryLine: Sendable, Hashable {
     if text.displayColumns <= columns, !text.contains("\n") {
       return text.isEmpty ? [] : [StoryLine(verbatim: text, colour)]
     }
-    var lines: [String] = []
-    var line = String(text.prefix { $0 == " " })
-    var isFresh = true
-    for word in text.unbreakableWords {
-      if word.isEmpty {
-        // Two spaces in the middle of a line remain two.
-        if !isFresh { line += " " }
-        continue
-      }
-      let longer = isFresh ? line + word : line + " " + word
-      if isFresh || longer.displayColumns <= columns {
-        line = longer
-      } else {
-        lines.append(line.trimmedAtEnd)
-        line = indent + word
-      }
-      isFresh = false
-    }
-    if !isFresh { lines.append(line) }
+    let margin = String(text.prefix { $0 == " " })
+    let words = text.split(omittingEmptySubsequences: false) { $0 == " " || $0 == "\n" }.drop(while: \.isEmpty)
+    var lines = words.wrapped(toColumns: columns - margin.count, then: columns - indent.displayColumns) { String($0) }
+      .enumerated().map { ($0 == 0 ? margin : indent) + $1.joined(separator: " ").trimmedAtEnd }
     if lines.count > limit {
       lines = Array(lines.prefix(limit))
       lines[limit - 1] = (lines[limit - 1] + " …").cut(toColumns: columns)

@@ -15,18 +15,9 @@ extension String {
         let used = folded.split(separator: "\n").last?.visibleColumns ?? 0
         return folded + (used + rest.visibleColumns < limit ? " " : "\n") + rest
       }
-      var folded = ""
-      var used = 0
-      for word in line.unbreakableWords {
-        let width = word.visibleColumns
-        if used > 0, width > 0, used + width > limit {
-          folded = folded.trimmedAtEnd + "\n"
-          used = 0
-        }
-        folded += word + " "
-        used += width + 1
-      }
-      return String(folded.dropLast())
+      return line.split(separator: " ", omittingEmptySubsequences: false)
+        .wrapped(toColumns: limit, then: limit, text: \.withoutColours)
+        .map { $0.joined(separator: " ").trimmedAtEnd }.joined(separator: "\n")
     }.joined(separator: "\n")
   }
 
@@ -37,7 +28,8 @@ extension String {
 }
 
 extension StringProtocol where SubSequence == Substring {
-  fileprivate var visibleColumns: Int { String(self[...].replacing(/\e\[\d+m/, with: "")).displayColumns }
+  fileprivate var withoutColours: String { String(self[...].replacing(/\e\[\d+m/, with: "")) }
+  fileprivate var visibleColumns: Int { withoutColours.displayColumns }
 }
 
 extension Screen {

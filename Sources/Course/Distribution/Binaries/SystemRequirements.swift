@@ -37,7 +37,7 @@ package struct SystemRequirements {
     let files = try ([layout.program] + bundled.map { layout.libraries.appendingPathComponent($0) })
       .map { try ELFFile(Data(contentsOf: $0, options: .mappedIfSafe)) }
     try self.init(
-      processor: files[0].processor(),
+      processor: Processor(of: files[0]),
       libraries: files.flatMap { try $0.neededLibraries() }.filter { !bundled.contains($0) },
       versions: files.flatMap { try $0.neededVersions() }.filter { !bundled.contains($0.library) }.map(
         \.version))

@@ -16,7 +16,7 @@ public enum SpaceTimeDiagram {
   /// The picture as one HTML file that needs nothing else.
   public static func html(_ picture: RunPicture) throws -> String {
     let encoder = JSONEncoder(texts: .localized)
-    let data = PageText.data(json: try encoder.encode(picture))
+    let data = try PageText.data(json: encoder.encode(picture))
     let facts = picture.facts
     let title = PageText.markup("\(facts.headline) – \(facts.scenario)")
     let nodes: Text = facts.nodeCount == 1 ? "1 node" : "\(facts.nodeCount) nodes"

@@ -2,6 +2,8 @@
 #include "LinuxCalls.h"
 #include <errno.h>
 #include <fcntl.h>
+#include <locale.h>
+#include <pthread.h>
 #include <sched.h>
 #include <signal.h>
 #include <spawn.h>
@@ -14,6 +16,7 @@
 #include <sys/syscall.h>
 #include <sys/statvfs.h>
 #include <unistd.h>
+#include <wchar.h>
 
 int lab_pipe(int ends[2]) { return pipe2(ends, O_CLOEXEC); }
 
@@ -142,4 +145,17 @@ long lab_send_with_descriptors(int socket, const void *bytes, long length, const
     memcpy(CMSG_DATA(header), descriptors, size);
   }
   return TEMP_FAILURE_RETRY(sendmsg(socket, &message, MSG_NOSIGNAL));
+}
+
+static locale_t unicode_locale;
+
+static void load_unicode_locale(void) { unicode_locale = newlocale(LC_CTYPE_MASK, "C.UTF-8", (locale_t)0); }
+
+int lab_columns(unsigned scalar) {
+  static pthread_once_t once = PTHREAD_ONCE_INIT;
+  pthread_once(&once, load_unicode_locale);
+  locale_t before = uselocale(unicode_locale);
+  int columns = wcwidth((wchar_t)scalar);
+  uselocale(before);
+  return columns;
 }

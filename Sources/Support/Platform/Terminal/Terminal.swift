@@ -1,5 +1,6 @@
 import Foundation
 import Glibc
+import LinuxCalls
 
 /// The standard streams, by their descriptors.
 package enum Terminal {
@@ -10,6 +11,12 @@ package enum Terminal {
     var size = winsize()
     guard ioctl(stream, UInt(TIOCGWINSZ), &size) == 0, size.ws_col > 0 else { return nil }
     return Int(size.ws_col)
+  }
+
+  /// The columns that a character takes. One that cannot be printed is shown as a symbol of one column.
+  package static func columns(of character: Character) -> Int {
+    guard let scalar = character.unicodeScalars.first, !scalar.isASCII else { return 1 }
+    return abs(Int(lab_columns(scalar.value)))
   }
 
   /// Writes all of the text, without buffering.

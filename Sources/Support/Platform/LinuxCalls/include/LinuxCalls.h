@@ -13,6 +13,9 @@ int lab_shared_memory(const char *name);
 /// Whether the file system that holds a path runs no programs and loads no libraries.
 int lab_is_mounted_noexec(const char *path);
 
+/// The columns that a Unicode scalar takes on a terminal, whatever the user's locale is; -1 if it is not printable.
+int lab_columns(unsigned scalar);
+
 /// Catches SIGINT, SIGTERM and SIGHUP from now on. Returns a descriptor on which one byte comes, the signal's number, or
 /// -1 with errno. Call it once, before other threads are started.
 int lab_catch_interrupts(void);

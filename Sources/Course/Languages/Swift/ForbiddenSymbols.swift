@@ -1,5 +1,6 @@
 import Foundation
 import Localization
+import Platform
 
 /// A kind of thing that a node may not use.
 public enum ForbiddenKind: String, Sendable, Codable, CaseIterable {
@@ -71,23 +72,26 @@ public struct ForbiddenUse: Sendable, Hashable, Codable, TextConvertible {
 /// several.
 public enum ForbiddenSymbols {
   /// Checks the object files of the student's modules. Others, such as LabKit's and the entry point's, are not looked at.
-  public static func uses(inObjectsAt files: [URL]) throws(ObjectFileError) -> [ForbiddenUse] {
+  public static func uses(inObjectsAt files: [URL]) throws -> [ForbiddenUse] {
     var uses: [ForbiddenUse] = []
     for file in files { uses += try self.uses(inObjectAt: file) }
     return uses
   }
 
   /// Checks one object file; each thing is named once.
-  public static func uses(inObjectAt file: URL) throws(ObjectFileError) -> [ForbiddenUse] {
+  public static func uses(inObjectAt file: URL) throws -> [ForbiddenUse] {
     var source = file.lastPathComponent
     if source.hasSuffix(".o") { source.removeLast(2) }
     var found: [ForbiddenUse] = []
-    let object = try ObjectSymbols(ofObjectAt: file)
-    let symbols = object.undefined
-    found += object.foreignDefinitions.map {
+    let object = try ELFFile(Data(contentsOf: file))
+    let all = try object.symbols()
+    let symbols = Set(all.filter { !$0.isDefined }.map(\.name)).sorted()
+    // A global function without a Swift name takes the place of the C library's.
+    let foreign = all.filter { $0.isDefined && $0.isGlobal && !$0.name.hasPrefix("$s") }
+    found += Set(foreign.map(\.name)).sorted().map {
       ForbiddenUse(file: source, name: "a C function of its own, \($0)", symbol: $0, kind: .interposition)
     }
-    if object.runsWhenLoaded {
+    if try object.runsWhenLoaded() {
       found.append(
         ForbiddenUse(
           file: source, name: "code that runs when the program is loaded", symbol: ".init_array",
