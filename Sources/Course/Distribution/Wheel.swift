@@ -1,8 +1,8 @@
+import Archives
 import CourseFolder
 import Foundation
 import Languages
 import Platform
-import Submissions
 
 /// A student's `lab` as a Python wheel, which uv, pipx and pip install without root.
 package struct Wheel {

@@ -1,3 +1,4 @@
+import Archives
 import HTTPSupport
 import NIOCore
 
@@ -87,9 +88,17 @@ struct RecordBatch {
   private static func decompress(_ bytes: ByteBuffer, codec: Int) throws -> ByteBuffer {
     switch codec {
     case 0: bytes
-    case 1: try Gzip.decompress(bytes, maxBytes: maxDecompressedBytes)
+    case 1: try decompressGzip(bytes)
     case 2: try Snappy.decompress(bytes, maxBytes: maxDecompressedBytes)
     default: throw KafkaError.unsupportedCompressionType
+    }
+  }
+
+  private static func decompressGzip(_ bytes: ByteBuffer) throws -> ByteBuffer {
+    do {
+      return ByteBuffer(bytes: try Zlib.decompress(Array(bytes.readableBytesView), as: .gzip, maxBytes: maxDecompressedBytes))
+    } catch {
+      throw error == .tooLarge ? KafkaError.messageTooLarge : KafkaError.corruptMessage
     }
   }
 

@@ -1,4 +1,4 @@
-import CZlib
+import Archives
 import Foundation
 
 /// How a source file is stored in a database.
@@ -9,25 +9,13 @@ package enum SourceEncoding: String {
 
   /// The shorter of the two.
   package static func pack(_ content: Data) -> (encoding: SourceEncoding, content: Data) {
-    var length = compressBound(uLong(content.count))
-    var packed = [UInt8](repeating: 0, count: Int(length))
-    let status = content.withUnsafeBytes { source in
-      compress2(
-        &packed, &length, source.bindMemory(to: UInt8.self).baseAddress, uLong(content.count),
-        Z_BEST_COMPRESSION)
-    }
-    guard status == Z_OK, length < content.count else { return (.plain, content) }
-    return (.zlib, Data(packed.prefix(Int(length))))
+    let packed = Zlib.compress(content, as: .zlib)
+    return packed.count < content.count ? (.zlib, packed) : (.plain, content)
   }
 
   /// The file's bytes; nil if they are not what was packed.
   package func unpack(_ packed: Data, size: Int) -> Data? {
-    guard self == .zlib else { return packed.count == size ? packed : nil }
-    var length = uLong(size)
-    var content = [UInt8](repeating: 0, count: size)
-    let status = packed.withUnsafeBytes { source in
-      uncompress(&content, &length, source.bindMemory(to: UInt8.self).baseAddress, uLong(packed.count))
-    }
-    return status == Z_OK && length == size ? Data(content) : nil
+    let content = self == .zlib ? try? Zlib.decompress(Array(packed), as: .zlib, maxBytes: size) : packed
+    return content?.count == size ? content : nil
   }
 }

@@ -1,3 +1,4 @@
+import Archives
 import Foundation
 import Submissions
 import TestSupport
@@ -93,7 +94,7 @@ final class EditedClass {
     }
     tar.add(
       "\(name)/manifest.json", Data(#"{"schema": 1, "assignment": "hw1", "stages": ["\#(stage)"]}"#.utf8))
-    return gzipped(tar.finished())
+    return Zlib.compress(tar.finished(), as: .gzip)
   }
 
   /// Writes a download with only these files, and grades it.

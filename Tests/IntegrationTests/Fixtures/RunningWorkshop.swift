@@ -1,3 +1,4 @@
+import Archives
 import Foundation
 import HTTPSupport
 import NIOCore
@@ -99,7 +100,7 @@ final class RunningWorkshop {
     var tar = TarWriter()
     tar.add("week1/Sources/Raft/Code.swift", Data("// \(code)".utf8))
     tar.add("week1/SUBMISSION.md", Data(form.utf8))
-    return gzipped(tar.finished())
+    return Zlib.compress(tar.finished(), as: .gzip)
   }
 }
 

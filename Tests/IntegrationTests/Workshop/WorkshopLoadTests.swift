@@ -1,3 +1,4 @@
+import Archives
 import Foundation
 import GradebookDatabase
 import Platform
@@ -63,7 +64,7 @@ struct WorkshopLoadTests {
         "week0/src/cafe/" + name,
         try Data(contentsOf: folder.appendingPathComponent(name)) + Data("# \(comment)\n".utf8))
     }
-    return gzipped(tar.finished())
+    return Zlib.compress(tar.finished(), as: .gzip)
   }
 
   private func expectEachReceiptOnce(_ crowd: Crowd, count: Int, in workshop: RunningWorkshop) throws {

@@ -1,3 +1,4 @@
+import Archives
 import Curriculum
 import Decisions
 import Foundation
@@ -110,7 +111,7 @@ package struct Term {
       tar.add("\(suite.week)/Sources/\(suite.modules[0])/Code.swift", Data("// \(code)".utf8))
       for (path, content) in files { tar.add("\(suite.week)/\(path)", content) }
     }
-    try write(gzipped(tar.finished()), to: name)
+    try write(Zlib.compress(tar.finished(), as: .gzip), to: name)
     guard let time else { return }
     try FileManager.default.setAttributes(
       [.modificationDate: TypedDate.parse(time, in: .gmt)], ofItemAtPath: path(name))

@@ -1,3 +1,4 @@
+import Archives
 import Localization
 
 /// What a gzip file holds. Its checksum and the limits on what it unpacks to are watched while it is read.

@@ -1,3 +1,4 @@
+import Archives
 import CourseFolder
 import Curriculum
 import Foundation
@@ -26,7 +27,7 @@ package struct CatchUpCode {
     for (path, content) in files.sorted(by: { $0.key < $1.key }) {
       writer.add("\(name)/\(suite.week)/\(path)", content)
     }
-    return gzipped(writer.finished())
+    return Zlib.compress(writer.finished(), as: .gzip)
   }
 
   /// The ids of the stages that catch-up code can end with.

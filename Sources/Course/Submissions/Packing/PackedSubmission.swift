@@ -1,3 +1,4 @@
+import Archives
 import CourseFolder
 import Curriculum
 import Foundation
@@ -17,7 +18,7 @@ public struct PackedSubmission: Sendable {
   public static func archive(of weeks: [PackedSubmission]) -> Data {
     var writer = TarWriter()
     for (path, content) in weeks.flatMap(\.entries) { writer.add(path, content) }
-    return gzipped(writer.finished())
+    return Zlib.compress(writer.finished(), as: .gzip)
   }
 
   /// What `manifest.json` holds: with what was packed, and the digest of each file.

@@ -1,3 +1,4 @@
+import Archives
 import Foundation
 import GradePolicy
 import GradebookDatabase
@@ -114,6 +115,6 @@ extension FeedbackUpload {
     }
     var tar = TarWriter()
     for (file, content) in files { tar.add("feedback-\(pages.item.name)/\(file)", content) }
-    return name.hasSuffix(".tar") ? (".tar", Data(tar.finished())) : (".tar.gz", gzipped(tar.finished()))
+    return name.hasSuffix(".tar") ? (".tar", Data(tar.finished())) : (".tar.gz", Zlib.compress(tar.finished(), as: .gzip))
   }
 }

@@ -1,6 +1,5 @@
 import Foundation
 import Platform
-import Submissions
 
 /// The first visible sheet of an xlsx workbook (ECMA-376), as the values that its cells show or store.
 struct Workbook {
@@ -13,11 +12,7 @@ struct Workbook {
     line: nil, reason: "it is a zip file, but not an xlsx workbook. Save it as .xlsx or CSV")
 
   init(_ file: Data) throws(Table.Problem) {
-    let parts: WorkbookParts
-    do { parts = try WorkbookParts(SubmissionReader().read(archive: file).files) } catch {
-      let reason = "\(error)".components(separatedBy: ". ")[0]
-      throw Table.Problem(line: nil, reason: "the workbook \(reason). Save the roster's sheet as CSV")
-    }
+    let parts = try WorkbookParts(file)
     let main = try parts.mainName()
     var sheets: [[String: String]] = []
     var epoch = WorkbookEpoch.from1900

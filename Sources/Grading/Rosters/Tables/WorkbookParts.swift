@@ -1,4 +1,6 @@
+import Archives
 import Foundation
+import Platform
 
 /// The files in a workbook's archive. They find each other through relationships, and their names ignore case (ECMA-376, part 2).
 struct WorkbookParts {
@@ -11,17 +13,42 @@ struct WorkbookParts {
     let target: String
   }
 
-  private let parts: [String: Data]
+  private static let maxBytes: Int = 20_000_000
 
-  init(_ files: [String: Data]) {
-    parts = Dictionary(files.sorted { $0.key < $1.key }.map { ($0.key.lowercased(), $0.value) }) { $1 }
+  private var parts: [String: Data] = [:]
+
+  init(_ content: Data) throws(Table.Problem) {
+    func problem(_ reason: String) -> Table.Problem {
+      Table.Problem(line: nil, reason: "the workbook \(reason). Save the roster's sheet as CSV")
+    }
+    let file: OpenFile
+    do { file = try OpenFile(content: content) } catch { throw problem("cannot be read: \(error)") }
+    defer { file.close() }
+    var room = Self.maxBytes
+    do throws(ZipArchive.Problem) {
+      var archive = try ZipArchive(file, maxEntries: 1_000)
+      for entry in archive.entries {
+        room -= entry.size
+        guard room >= 0 else { break }
+        let name = String(decoding: entry.name, as: UTF8.self).replacing("\\", with: "/")
+        parts[Self.name(of: name.lowercased(), from: [])] = try archive.content(of: entry, named: "a part")
+      }
+    } catch {
+      switch error {
+      case .unreadable(let cause): throw problem("cannot be read: \(cause)")
+      case .damaged(let what): throw problem("is damaged: \(what.english)")
+      case .unsupported(let what, _): throw problem(what.english)
+      case .tooManyEntries(let most): throw problem("contains more than \(most.grouped) files")
+      }
+    }
+    guard room >= 0 else { throw problem("contains more than \(Self.maxBytes.megabytes)") }
   }
 
   subscript(name: String) -> Data? {
     parts[name.lowercased()] ?? name.removingPercentEncoding.flatMap { parts[$0.lowercased()] }
   }
 
-  /// The name of the part that lists the sheets. `_rels/.rels` has it too, but the archive's reader skips hidden files.
+  /// The name of the part that lists the sheets.
   func mainName() throws(Table.Problem) -> String {
     var name = "xl/workbook.xml"
     try XMLWalk.read(self["[Content_Types].xml"] ?? Data()) { _, attributes, _ in

@@ -1,3 +1,4 @@
+import Archives
 import Decisions
 import Foundation
 import GradePolicy
@@ -38,8 +39,8 @@ final class ClassFolder {
 
   static func archive(_ code: String, module: String = "Raft") -> [UInt8] {
     Array(
-      gzipped(
-        HandMadeArchive.tar([HandMadeArchive.TarEntry("week/Sources/\(module)/Raft.swift", "// " + code)])))
+      Zlib.compress(
+        HandMadeArchive.tar([HandMadeArchive.TarEntry("week/Sources/\(module)/Raft.swift", "// " + code)]), as: .gzip))
   }
 
   /// Writes an archive, or a folder if the name ends in a slash. Its code is its name, unless `code` is given.

@@ -1,3 +1,4 @@
+import Archives
 import Foundation
 import Submissions
 
@@ -25,7 +26,7 @@ struct ArchiveMutations {
     self.init(
       seed: seed,
       originals: [
-        tar, inner, Array(gzipped(tar)), HandMadeArchive.zip(entries, isZip64: true),
+        tar, inner, Array(Zlib.compress(tar, as: .gzip)), HandMadeArchive.zip(entries, isZip64: true),
         HandMadeArchive.tar([wrapper]),
         inner + [UInt8](repeating: 0, count: 300),
         HandMadeArchive.zip(["/", "week1/Icon\r", "a.md", "A.md"].map { ZipEntry($0) } + entries),

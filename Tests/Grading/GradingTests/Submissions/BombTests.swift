@@ -1,3 +1,4 @@
+import Archives
 import Foundation
 import Glibc
 import Platform
@@ -24,8 +25,8 @@ struct BombTests {
       // The header of a file of 10 GB, in a folder that is passed over, so that its size alone refuses nothing.
       let header = HandMadeArchive.TarEntry(".build/zeros", toldSize: 8_589_934_591).bytes
       // A gzip file may be several, one after the other.
-      let zeros = gzipped([UInt8](repeating: 0, count: 10_000_000))
-      let path = try folder.write("bomb.tar.gz", gzipped(header) + (0..<1_000).flatMap { _ in zeros })
+      let zeros = Zlib.compress([UInt8](repeating: 0, count: 10_000_000), as: .gzip)
+      let path = try folder.write("bomb.tar.gz", Zlib.compress(header, as: .gzip) + (0..<1_000).flatMap { _ in zeros })
       let before = try BombTests.peakBytes()
       let start = ProcessorTime.seconds()
       #expect(refusal(of: path) == .compressedTooMuch(most: 100))

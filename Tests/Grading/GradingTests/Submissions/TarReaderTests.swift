@@ -1,3 +1,4 @@
+import Archives
 import Foundation
 import Localization
 import Submissions
@@ -124,14 +125,14 @@ struct TarReaderTests {
   func truncated(length: Int) throws {
     let archive = HandMadeArchive.tar([Self.ordinary, Entry("b", "bb")])
     #expect(throws: SubmissionRefusal.self) { try read(Array(archive.prefix(length))) }
-    let packed = Array(gzipped(archive))
+    let packed = Array(Zlib.compress(archive, as: .gzip))
     #expect(throws: SubmissionRefusal.damaged("it is truncated")) { try read(packed.dropLast(5)) }
   }
 
   @Test("a wrong checksum is refused, tar's and gzip's")
   func checksums() throws {
     var archive = HandMadeArchive.tar([Self.ordinary])
-    let packed = Array(gzipped(archive))
+    let packed = Array(Zlib.compress(archive, as: .gzip))
     archive[0] ^= 1
     #expect(throws: SubmissionRefusal.damaged("a checksum in it is wrong")) { try read(archive) }
     var wrong = packed

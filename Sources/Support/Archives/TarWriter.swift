@@ -1,4 +1,3 @@
-import CZlib
 import Foundation
 
 /// Writes a tar archive (POSIX.1-2001) that depends on its files alone: no times, no owners.
@@ -51,28 +50,4 @@ package struct TarWriter {
     bytes += content
     bytes += [UInt8](repeating: 0, count: (512 - content.count % 512) % 512)
   }
-}
-
-/// Compresses bytes as gzip does, without a name or a time.
-package func gzipped(_ bytes: [UInt8], level: Int32 = 9) -> Data {
-  var state = z_stream()
-  let status = deflateInit2_(
-    &state, level, Z_DEFLATED, 31, 8, Z_DEFAULT_STRATEGY, ZLIB_VERSION, Int32(MemoryLayout<z_stream>.size))
-  precondition(status == Z_OK, "zlib failed to initialize: \(status)")
-  defer { deflateEnd(&state) }
-  var input = bytes
-  var output = Data(count: Int(deflateBound(&state, UInt(bytes.count))))
-  let count = input.withUnsafeMutableBufferPointer { input in
-    output.withUnsafeMutableBytes { output in
-      state.next_in = input.baseAddress
-      state.avail_in = UInt32(input.count)
-      state.next_out = output.baseAddress?.assumingMemoryBound(to: UInt8.self)
-      state.avail_out = UInt32(output.count)
-      // The bound says that there is room for all of it.
-      let status = deflate(&state, Z_FINISH)
-      precondition(status == Z_STREAM_END, "zlib failed to finish compressing: \(status)")
-      return output.count - Int(state.avail_out)
-    }
-  }
-  return output.prefix(count)
 }

@@ -12,16 +12,15 @@ package struct ZipWriter {
   package init() {}
 
   package mutating func add(_ path: String, _ content: Data, mode: Int = 0o644) throws(TooLarge) {
-    // A gzip file is a 10-byte header, the deflated data, and the checksum and size that zip needs too.
-    let gzip = gzipped(Array(content), level: 6)
-    let (deflated, checksum) = (gzip.dropFirst(10).dropLast(8), gzip.suffix(8).prefix(4))
+    let deflated = Zlib.compress(content, as: .raw, level: 6)
     guard count < 0xFFFF, files.count + deflated.count + content.count < Int(Int32.max) else {
       throw TooLarge()
     }
     let name = Data(path.utf8)
     // Version 2.0, UTF-8 names, deflate, and the date 1980-01-01.
-    var header = Self.bytes([20, 0x800, 8, 0, 0x21], each: 2) + checksum
-    header += Self.bytes([deflated.count, content.count], each: 4) + Self.bytes([name.count, 0], each: 2)
+    var header = Self.bytes([20, 0x800, 8, 0, 0x21], each: 2)
+    header += Self.bytes([Zlib.checksum(of: content), deflated.count, content.count], each: 4)
+    header += Self.bytes([name.count, 0], each: 2)
     // Made on Unix, as a regular file.
     directory += Data("PK\u{1}\u{2}".utf8) + Self.bytes([0x314], each: 2) + header
     directory +=

@@ -1,28 +1,21 @@
 import CZlib
 
 /// zlib's decompression, piece by piece.
-final class Inflater {
-  enum Format: Int32 {
-    /// Compressed data alone, as in a zip file.
-    case raw = -15
-    /// With gzip's header and checksum.
-    case gzip = 31
-  }
-
+package final class Inflater {
   /// What one piece came to.
-  struct Step {
+  package struct Step {
     /// How many bytes were taken from the input.
-    var taken: Int
+    package var taken: Int
     /// How many bytes were put into the output.
-    var given: Int
+    package var given: Int
     /// Whether the compressed data has ended.
-    var isAtEnd: Bool
+    package var isAtEnd: Bool
   }
 
   /// zlib keeps the address of its state, so this must not move.
   private let state: UnsafeMutablePointer<z_stream>
 
-  init(_ format: Format) {
+  package init(_ format: Zlib.Format) {
     state = .allocate(capacity: 1)
     state.initialize(to: z_stream())
     let status = inflateInit2_(state, format.rawValue, ZLIB_VERSION, Int32(MemoryLayout<z_stream>.size))
@@ -36,7 +29,7 @@ final class Inflater {
   }
 
   /// Decompresses as much as there is input for, or room. Nil if the data are damaged or their checksum is wrong.
-  func inflate(_ input: [UInt8], _ part: Range<Int>, into output: inout [UInt8], _ room: Range<Int>) -> Step?
+  package func inflate(_ input: [UInt8], _ part: Range<Int>, into output: inout [UInt8], _ room: Range<Int>) -> Step?
   {
     input.withUnsafeBufferPointer { input in
       output.withUnsafeMutableBufferPointer { output in
@@ -55,5 +48,5 @@ final class Inflater {
   }
 
   /// Begins anew: a gzip file may be several, one after the other.
-  func reset() { inflateReset(state) }
+  package func reset() { inflateReset(state) }
 }
