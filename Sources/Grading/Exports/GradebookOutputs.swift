@@ -90,7 +90,7 @@ package struct GradebookOutputs {
     guard student == nil else {
       throw UsageError("--student requires --export gradescope or --export autolab")
     }
-    try write(Data(exported.text.utf8), to: file)
+    try protected.write(Data(exported.text.utf8), as: .export, to: file)
     for warning in exported.warnings { Screen.warn(Text(verbatim: warning)) }
     if worksheet != nil { Screen.note(Text(verbatim: MoodleWorksheet.uploadAdvice)) }
     try done("\(count.countedWithVerb("student")) in \(file).", format.rawValue)
@@ -129,14 +129,14 @@ package struct GradebookOutputs {
           "\(student.id) has no grade in \(item.name). See why: lab gradebook \(student.id.asShellWord)\(open.option)"
         )
       }
-      try write(data(feedback), to: file)
+      try protected.write(data(feedback), as: .export, to: file)
       if format == .autolab { warnAboutAutolab([feedback]) }
       return try done("The result of \(student.id) is in \(file).", format.rawValue)
     }
     let graded = try feedback(grades, item).filter { known.contains($0.student.id) }
     try makeFolder(file)
     for feedback in graded {
-      try write(data(feedback), to: "\(file)/\(feedback.student.id.asFileName).json")
+      try protected.write(data(feedback), as: .export, to: "\(file)/\(feedback.student.id.asFileName).json")
     }
     let written = Set(graded.map(\.student.id))
     for id in try knownIDs() where !written.contains(id) { try removeStale("\(file)/\(id.asFileName).json") }
@@ -270,8 +270,6 @@ package struct GradebookOutputs {
       throw UsageError("cannot create the folder \(path): \(error.localizedDescription)")
     }
   }
-
-  package func write(_ data: Data, to file: String) throws { try protected.write(data, to: file) }
 
   /// Says what was written, and notes in the log that grades have left the gradebook, where that can be written.
   package func done(_ words: String, _ format: String) throws {

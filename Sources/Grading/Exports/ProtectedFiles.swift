@@ -1,10 +1,7 @@
 import Foundation
 import GradebookDatabase
 import Intake
-import Languages
 import Platform
-import Rosters
-import Submissions
 
 /// The files that no output may replace: gradebooks, settings, rosters and submissions, by any path or link.
 public struct ProtectedFiles {
@@ -44,16 +41,10 @@ public struct ProtectedFiles {
     }
   }
 
-  /// Writes a private file atomically. Throws `GradebookError` if that would replace a protected file, or one of another kind.
-  public func write(_ data: Data, to path: String) throws {
+  /// Writes a private `OutputFile`. Throws `GradebookError` if that would replace a protected file.
+  package func write(_ data: Data, as kind: OutputKind, to path: String) throws {
     try check(path)
-    guard EarlierOutput.at(path, mayBeReplacedBy: data) else {
-      throw GradebookError.refused(
-        "\(path) is another kind of file, and is never overwritten. Name another file.")
-    }
-    do { try data.writePrivately(to: URL(fileURLWithPath: path)) } catch {
-      throw GradebookError.refused("cannot write \(path): \(error.localizedDescription)")
-    }
+    try OutputFile(path, kind: kind).write(data, isPrivate: true)
   }
 
   /// Throws `GradebookError` if `path` is a protected file, or is inside a submission.
@@ -74,30 +65,11 @@ public struct ProtectedFiles {
   private func kind(of path: String) -> String? {
     let resolved = path.resolvedPath
     if let kind = kindsByPath[resolved] ?? Identity(path).flatMap({ kindsByIdentity[$0] }) { return kind }
-    guard
-      (try? FileManager.default.attributesOfItem(atPath: resolved))?[.type] as? FileAttributeType
-        == .typeRegular,
-      let file = FileHandle(forReadingAtPath: resolved)
+    // A roster from a platform has the columns of an export, and may have been moved.
+    guard (try? FileStatus(atPath: resolved))?.isRegularFile == true,
+      let content = try? InputData.contents(ofFile: resolved)
     else { return nil }
-    defer { try? file.close() }
-    // These checks also cover other classes' files, and those read before the gradebook remembered its inputs.
-    if (resolved as NSString).lastPathComponent == SettingsFile.name { return "a course's settings" }
-    if (resolved as NSString).lastPathComponent == PrivateScenarios.fileName {
-      return "a course's private scenarios"
-    }
-    if (resolved as NSString).lastPathComponent == GradescopeExport.fileName { return InputFile.times }
-    if ProgrammingLanguages.of(source: resolved) != nil { return "source code" }
-    if FeedbackUpload.wrote(file) { return nil }
-    if (try? ArchiveFormat(of: OpenFile(file.fileDescriptor))) != nil { return "an archive or a workbook" }
-    if (try? file.read(upToCount: 16)) == Data("SQLite format 3\0".utf8) { return "a database" }
-    guard let content = try? InputData.contents(ofFile: resolved) else { return nil }
-    return kindsByDigest[SHA256.hexadecimal(content)] ?? (Self.isRoster(content) ? InputFile.roster : nil)
-  }
-
-  /// Whether a table lists students and is not one of `lab`'s exports, which a newer export may replace.
-  private static func isRoster(_ content: Data) -> Bool {
-    content.first != UInt8(ascii: "{") && (try? Roster(content, name: "")) != nil
-      && !EarlierOutput.isExportedTable(content)
+    return kindsByDigest[SHA256.hexadecimal(content)]
   }
 }
 

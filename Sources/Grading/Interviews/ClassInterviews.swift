@@ -112,11 +112,11 @@ package struct ClassInterviews {
     for (name, copy) in [("students", \Sheet.student), ("examiner", \Sheet.examiner)] {
       for (student, sheet) in sheets {
         let page = try Sheet.page([sheet[keyPath: copy]], title: "\(student.id) \(item.name)")
-        try protected.write(Data(page.utf8), to: "\(folder)/\(name)/\(student.id.asFileName).html")
+        try protected.write(Data(page.utf8), as: .page, to: "\(folder)/\(name)/\(student.id.asFileName).html")
       }
       guard isWholeClass else { continue }
       let all = try Sheet.page(sheets.map { $0.sheet[keyPath: copy] }, title: item.name)
-      try protected.write(Data(all.utf8), to: "\(folder)/\(name).html")
+      try protected.write(Data(all.utf8), as: .page, to: "\(folder)/\(name).html")
     }
   }
 
@@ -136,7 +136,7 @@ package struct ClassInterviews {
       table.add(["student id", "name", "points", "comment"].map { .words($0) })
       for student in all { table.add([.words(student.id), .words(student.name), .empty, .empty]) }
       // With the byte order mark, Excel reads names as UTF-8.
-      try protected.write(Data(("\u{FEFF}" + table.text).utf8), to: file)
+      try protected.write(Data(("\u{FEFF}" + table.text).utf8), as: .export, to: file)
     }
     Screen.say(
       verbatim: """

@@ -20,17 +20,12 @@ extension PackageCommand {
     guard path.hasSuffix(".tar.gz") || path.hasSuffix(".tgz") else {
       throw UsageError("--output: catch-up code is a .tar.gz file")
     }
-    let file = try OutputFile(path, kind: nil, option: "--output")
-    guard
-      !FileManager.default.fileExists(atPath: path)
-        || FileManager.default.contents(atPath: path) == code.archive
-    else {
-      throw UsageError("\(path) exists and has other content. Delete it, or name another file with --output")
-    }
+    let archive = code.archive
+    let file = try OutputFile(path, kind: .content { $0 == archive }, option: "--output")
     for warning in try checkDeadlines(for: code) { Screen.warn(warning) }
     // First, so that no copy exists that the grader does not know of.
     try Gradebook(file: gradebookPath).recordHandOut(of: code.stages, week: suite.week)
-    try file.write(code.archive)
+    try file.write(archive)
     Screen.say(
       "Wrote \(path), with the solution of \(code.stages.joined(separator: ", ")) in \(suite.language.name).")
     Screen.say("\(gradebookPath) records this, so that copies of the code earn no points.")

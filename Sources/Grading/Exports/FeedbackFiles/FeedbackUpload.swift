@@ -45,14 +45,8 @@ package struct FeedbackUpload {
 
   var archive: Data { zip.finished(comment: Self.comment) }
 
-  /// Whether a file is such a zip. Leaves the file's offset at its start.
-  static func wrote(_ file: FileHandle) -> Bool {
-    defer { try? file.seek(toOffset: 0) }
-    let length = UInt64(comment.utf8.count)
-    guard let size = try? file.seekToEnd(), size > length, (try? file.seek(toOffset: size - length)) != nil
-    else { return false }
-    return (try? file.readToEnd()) == Data(comment.utf8)
-  }
+  /// Recognizes such a zip by its comment.
+  static let kind: OutputKind = .content { $0.suffix(comment.utf8.count).elementsEqual(comment.utf8) }
 
   // MARK: Moodle
 

@@ -25,9 +25,9 @@ extension GradebookOutputs {
           guard let page = try pages.page(for: row, named: name) else { continue }
           var files = page.diagrams
           files[name + ".html"] = Data(try page.feedback.page().utf8)
-          files[name + ".md"] = Data(page.feedback.markdown().utf8)
-          for (file, content) in files { try write(content, to: "\(folder)/\(file)") }
-          written.formUnion(files.keys)
+          for (file, content) in files { try protected.write(content, as: .page, to: "\(folder)/\(file)") }
+          try protected.write(Data(page.feedback.markdown().utf8), as: .markdown, to: "\(folder)/\(name).md")
+          written.formUnion(files.keys + [name + ".md"])
           count += 1
         }
       }
@@ -68,7 +68,7 @@ extension GradebookOutputs {
     for warning in upload.warnings { Screen.warn(Text(verbatim: warning)) }
     try translating(to: language) { try write(undelivered: upload.undelivered, of: pages, beside: file) }
     guard upload.count > 0 else { throw UsageError("there is no page to upload, so \(file) was not written") }
-    try write(upload.archive, to: file)
+    try protected.write(upload.archive, as: FeedbackUpload.kind, to: file)
     try done(
       "The feedback of \(upload.count.counted("student")) is in \(file). \(platform.instruction)",
       "feedback for \(platform)")
@@ -84,8 +84,8 @@ extension GradebookOutputs {
     try makeFolder(folder)
     for row in rows {
       guard let page = try pages.page(for: row, named: name(row.student.id)) else { continue }
-      for (file, content) in page.diagrams { try write(content, to: "\(folder)/\(file)") }
-      try write(Data(try page.feedback.page().utf8), to: "\(folder)/\(name(row.student.id)).html")
+      for (file, content) in page.diagrams { try protected.write(content, as: .page, to: "\(folder)/\(file)") }
+      try protected.write(Data(try page.feedback.page().utf8), as: .page, to: "\(folder)/\(name(row.student.id)).html")
     }
     Screen.warn(
       Text(

@@ -19,11 +19,11 @@ extension GradebookOutputs {
       try AnswersSection.html(for: $0, of: grades, from: open.gradebook)
     }
     let page = try ClassPage(grades, statistics: statistics).html(after: reteaching.sections, before: answers)
-    try write(Data(page.utf8), to: file)
+    try protected.write(Data(page.utf8), as: .page, to: file)
     Screen.say("see:    \(file), in a browser. It contains names and grades, so keep it private.")
     guard !reteaching.files.isEmpty else { return }
     try makeFolder(folder)
-    for (name, page) in reteaching.files { try write(Data(page.utf8), to: "\(folder)/\(name)") }
+    for (name, page) in reteaching.files { try protected.write(Data(page.utf8), as: .page, to: "\(folder)/\(name)") }
     Screen.say("        \(folder)/ has the common mistakes without names, to show in class.")
   }
 }

@@ -1,7 +1,6 @@
 import Foundation
-import Platform
 
-/// A folder that `lab package` fills, and brings up to date when it runs again.
+/// A folder that a command fills, and brings up to date when it runs again.
 package enum OutputFolder {
   /// Throws unless the folder is new, is empty apart from hidden files such as `.git`, or has the files of an earlier run.
   package static func check(_ path: String, option: String, earlierFiles: Set<String>) throws(UsageError) {
