@@ -76,10 +76,8 @@ extension Decision {
     var count = try item.submissionScopes.reduce(0) {
       $0 + (try gradebook.acceptHolds(student: student.id, in: $1, reason: reason))
     }
-    let doubted = try rows().flatMap { $0.pieces(of: item) }.flatMap {
-      $0.versionDoubts.map(\.submission) + $0.contractDoubts.map(\.submission)
-    }
-    let failed = Set(doubted.map(\.digest))
+    let doubts = try rows().flatMap { $0.pieces(of: item) }.flatMap(\.codeDoubts)
+    let failed = Set(doubts.map(\.submission.digest))
     try open.record(
       failed.sorted().map {
         Override(student: student.id, scope: item.scope, kind: .accepted(digest: $0), reason: reason)

@@ -29,17 +29,14 @@ public struct HeldSummary {
           if !files.contains(where: next.isFromSameFile) { files.append(next) }
         }
       }
-      let failed = rows(with: .toolchain).flatMap { row in
-        row.pieces(of: item).flatMap(\.versionDoubts).reduce(into: [VersionDoubt]()) { doubts, next in
-          if !doubts.contains(next) { doubts.append(next) }
+      let failed = [Grade.Doubt.toolchain, .contract].flatMap { kind in
+        rows(with: kind).flatMap { row in
+          row.pieces(of: item).flatMap(\.codeDoubts).reduce(into: [CodeDoubt]()) { doubts, next in
+            if next.kind == kind, !doubts.contains(next) { doubts.append(next) }
+          }
         }
       }
-      let mismatched = rows(with: .contract).flatMap { row in
-        row.pieces(of: item).flatMap(\.contractDoubts).reduce(into: [ContractDoubt]()) { doubts, next in
-          if !doubts.contains(next) { doubts.append(next) }
-        }
-      }
-      let count = Set(holds.map(\.path)).count + untimed.count + failed.count + mismatched.count
+      let count = Set(holds.map(\.path)).count + untimed.count + failed.count
       let decisions = grades.schedule.assignments(in: item).map {
         HeldDecisions(in: $0, of: grades, option: option)
       }
@@ -63,7 +60,6 @@ public struct HeldSummary {
         }
       }
       for doubt in failed { add(doubt, in: item, names: names) }
-      for doubt in mismatched { add(doubt, in: item, names: names) }
       let unmatched = rows(with: .unmatchedFile).map(\.student.id)
       if !unmatched.isEmpty {
         lines += [
@@ -121,30 +117,33 @@ public struct HeldSummary {
     return lines
   }
 
-  private mutating func add(_ doubt: VersionDoubt, in item: GradeItem, names: [String: String]) {
-    let (submission, needed) = (doubt.submission, "\(doubt.languageName) \(doubt.neededVersion)")
+  private mutating func add(_ doubt: CodeDoubt, in item: GradeItem, names: [String: String]) {
+    let student = doubt.submission.student
+    lines += ["", "  \(names[student] ?? student): \(doubt.submission.source)"]
+    switch doubt.reason {
+    case .toolchain(let newer): lines += Self.advice(on: newer)
+    case .contract(let files):
+      lines += [
+        "    It loses points with your \(files.joined(separator: ", ")), and was written for another version.",
+        "    Make your change compatible and grade again, or grade a corrected file. Or:",
+      ]
+    }
+    lines.append(
+      "    keep the result:  lab gradebook accept \(student.asShellWord) \(item.name)\(option) --reason \"…\"")
+  }
+
+  private static func advice(on newer: NewerVersion) -> [String] {
+    let needed = "\(newer.languageName) \(newer.neededVersion)"
     let cause =
-      switch doubt.cause {
+      switch newer.cause {
       case .code(let evidence): evidence
       case .archive: "The student has \(needed)"
       case .settings: "\(CourseSettings.fileName) promises \(needed)"
       }
-    lines += [
-      "", "  \(names[submission.student] ?? submission.student): \(submission.source)",
-      "    It fails with this grader's \(doubt.languageName) \(doubt.version), and may work with a newer one. \(cause).",
+    return [
+      "    It fails with this grader's \(newer.languageName) \(newer.version), and may work with a newer one. \(cause).",
       "    Install \(needed), and repeat your lab grade command on this machine "
-        + "\(ProgrammingLanguages.named(doubt.language)?.toolsSelection ?? "with it"). Or:",
-      "    keep the result:  lab gradebook accept \(submission.student.asShellWord) \(item.name)\(option) --reason \"…\"",
-    ]
-  }
-
-  private mutating func add(_ doubt: ContractDoubt, in item: GradeItem, names: [String: String]) {
-    let student = doubt.submission.student
-    lines += [
-      "", "  \(names[student] ?? student): \(doubt.submission.source)",
-      "    It loses points with your \(doubt.files.joined(separator: ", ")), and was written for another version.",
-      "    Make your change compatible and grade again, or grade a corrected file. Or:",
-      "    keep the result:  lab gradebook accept \(student.asShellWord) \(item.name)\(option) --reason \"…\"",
+        + "\(ProgrammingLanguages.named(newer.language)?.toolsSelection ?? "with it"). Or:",
     ]
   }
 

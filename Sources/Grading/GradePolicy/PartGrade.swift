@@ -29,10 +29,8 @@ public struct PartGrade: Sendable, Equatable {
   package var unclearDecisions: [UnclearDecision] = []
   /// Whether the instructor set the grade or excused the student, so that nothing else changes it.
   public var isFixed: Bool = false
-  /// The submissions that may count, and whose failure may be due to the grader's toolchain.
-  public var versionDoubts: [VersionDoubt] = []
-  /// The submissions that may count, and whose failure may be due to a change of the contract.
-  public var contractDoubts: [ContractDoubt] = []
+  /// The submissions that may count, and whose failure may be due to the toolchain or the contract.
+  public var codeDoubts: [CodeDoubt] = []
   /// The outdated results of the submissions that may count, also if the instructor has set the grade.
   public var outdated: Set<OutdatedResult> = []
 

@@ -70,10 +70,7 @@ extension DeadlineGrader {
     }
     chosen.candidates = candidates.compactMap(\.grade.submission)
     let couldBeHigher = !chosen.hasFullPoints || chosen.hasLatePenalty
-    if couldBeHigher {
-      chosen.versionDoubts = candidates.flatMap(\.versionDoubts)
-      chosen.contractDoubts = candidates.flatMap(\.contractDoubts)
-    }
+    if couldBeHigher { chosen.codeDoubts = candidates.flatMap(\.codeDoubts) }
     guard chosen.isGraded else { return }
     if let highest = best(of: all.filter(\.grade.doubts.isEmpty)), highest.points > chosen.points {
       chosen.better = highest.grade.submission

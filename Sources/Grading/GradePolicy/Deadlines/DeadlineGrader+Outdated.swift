@@ -46,8 +46,7 @@ extension PartGrade {
     grade.parts = []
     grade.result = nil
     results = []
-    versionDoubts = []
-    contractDoubts = []
+    codeDoubts = []
     better = nil
     weakerLater = nil
   }

@@ -33,16 +33,9 @@ extension DeadlineGrader {
     piece.grade.result = results.first
     piece.results = results
     addStages(of: submission, from: results, to: &piece)
-    if !piece.hasFullPoints, let doubt = versionDoubt(about: submission, in: results) {
-      piece.grade.notes.append(doubt.note)
-      if !accepted.contains(submission.digest) { piece.versionDoubts = [doubt] }
-    }
-    if !records.starters.contains(submission.digest),
-      let doubt = ContractDoubt(about: submission, in: piece, records)
-    {
-      piece.grade.notes.append(doubt.note)
-      if !accepted.contains(submission.digest) { piece.contractDoubts = [doubt] }
-    }
+    let doubts = CodeDoubt.all(about: submission, with: results, in: piece, records, settings)
+    piece.grade.notes += doubts.map(\.note)
+    if !accepted.contains(submission.digest) { piece.codeDoubts = doubts }
     if !deadline.isUncertain(first) { addLatePenalty(received: deadline.time(of: first), to: &piece.grade) }
     return piece
   }
@@ -79,12 +72,6 @@ extension DeadlineGrader {
     if let ownResult, !piece.results.contains(ownResult) { piece.results.append(ownResult) }
     piece.grade.notes.append(
       "\(outline.id) is catch-up code, so its points are those of an earlier submission")
-  }
-
-  private func versionDoubt(about submission: Submission, in results: [ClassRecords.Result]) -> VersionDoubt?
-  {
-    let failures = results.compactMap(\.toolchainFailure)
-    return failures.compactMap { VersionDoubt($0, of: submission, records, settings) }.first
   }
 
   private func pendingState(of submission: Submission) -> Grade.State {

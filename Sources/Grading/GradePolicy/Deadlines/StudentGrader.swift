@@ -167,8 +167,7 @@ struct StudentGrader {
     } else if part.hasUnmatchedFile, !own.submissions.contains(where: { $0.scope.applies(to: piece.part) }) {
       piece.grade.doubts.insert(.unmatchedFile)
     }
-    if !piece.versionDoubts.isEmpty { piece.grade.doubts.insert(.toolchain) }
-    if !piece.contractDoubts.isEmpty { piece.grade.doubts.insert(.contract) }
+    piece.grade.doubts.formUnion(piece.codeDoubts.map(\.kind))
     if !piece.grade.doubts.isEmpty { piece.grade.state = .held }
     return piece
   }

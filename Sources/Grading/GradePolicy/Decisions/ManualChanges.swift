@@ -119,8 +119,7 @@ struct ManualChanges {
     }
     if piece.isFixed {
       piece.grade.doubts = []
-      piece.versionDoubts = []
-      piece.contractDoubts = []
+      piece.codeDoubts = []
       piece.unclearDecisions = []
       piece.awaited = []
       piece.grade.outdated = []

@@ -1,10 +1,9 @@
 import GradebookDatabase
 import Languages
-import Localization
 import Settings
 
-/// A submission that failed, although a newer compiler or interpreter than the grader's might build and run it.
-public struct VersionDoubt: Sendable, Equatable {
+/// A newer compiler or interpreter than the grader's, which might build and run a submission that failed.
+public struct NewerVersion: Sendable, Equatable {
   /// What suggests the newer version.
   public enum Cause: Sendable, Equatable {
     /// A feature in the code, with its place.
@@ -15,11 +14,9 @@ public struct VersionDoubt: Sendable, Equatable {
     case settings
   }
 
-  /// The submission that failed.
-  public let submission: Submission
-  /// The id of its programming language.
+  /// The id of the programming language.
   public let language: String
-  /// The version that it failed with.
+  /// The version that the submission failed with.
   public let version: LanguageVersion
   /// The version to try.
   public let neededVersion: LanguageVersion
@@ -45,7 +42,6 @@ public struct VersionDoubt: Sendable, Equatable {
       let needed = suggestions.compactMap(\.version).max(), needed > version,
       let newer = suggestions.first(where: { $0.version == needed })
     else { return nil }
-    self.submission = submission
     language = failure.language
     self.version = version
     neededVersion = needed
@@ -54,9 +50,4 @@ public struct VersionDoubt: Sendable, Equatable {
 
   /// The name of the programming language.
   public var languageName: String { ProgrammingLanguages.named(language)?.name ?? language }
-
-  /// What the student is told.
-  var note: Text {
-    "the code may need \(languageName) \(neededVersion.description), but the grader has \(version.description)"
-  }
 }
