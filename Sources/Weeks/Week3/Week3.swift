@@ -18,5 +18,5 @@ extension Suites {
       Requirement.logStage, Requirement.outboxStage, Requirement.consumerStage, Requirement.sagaStage,
       Requirement.accountStage, Requirement.dispatchStage, Requirement.choreographyStage,
     ].flatMap { $0 },
-    essays: ["api", "kafka"], descriptions: ServiceDescriptions())
+    essays: ["api", "week3-reference", "first-hour", "kafka"], descriptions: ServiceDescriptions())
 }

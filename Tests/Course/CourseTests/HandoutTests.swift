@@ -271,7 +271,7 @@ struct HandoutTests {
 
   @Test("the world's numbers are those of LabKit", arguments: weeksInEveryLanguage)
   func worldNumbers(week: String, language: CourseLanguage) throws {
-    let page = try HandoutPage("README", of: suite(week), language)
+    let page = try HandoutPage.reference(of: suite(week), language)
     let heading = language == .english ? "Parameters" : "파라미터"
     let rows = try #require(page.section(heading)).rows
     #expect(rows.map { numbers(in: $0[1].components(separatedBy: "(")[0]) } == Self.worldNumbers[week])
@@ -289,7 +289,7 @@ struct HandoutTests {
   // MARK: Words
 
   private func glossary(_ week: String, _ language: CourseLanguage) throws -> [[String]] {
-    let page = try HandoutPage("README", of: suite(week), language)
+    let page = try HandoutPage.reference(of: suite(week), language)
     return try #require(page.section(language == .english ? "Glossary" : "용어")).rows
   }
 

@@ -29,9 +29,16 @@ package struct HandoutPage: CustomStringConvertible {
     try self.init("Handout/\(stage.id)", of: suite, language)
   }
 
-  /// The pages of a week: its own, and two for each stage.
+  /// The pages of a week: its own, two for each stage, and its reference page and first hour if it has them.
   package static func names(of suite: Suite) -> [String] {
     ["README"] + suite.stages.flatMap { ["Handout/\($0.id)", "Handout/\($0.id)-reference"] }
+      + suite.essays.filter(["\(suite.week)-reference", "first-hour"].contains).map { "Handout/\($0)" }
+  }
+
+  /// The page with a week's parameters and glossary: its reference page if it has one, and otherwise its own.
+  package static func reference(of suite: Suite, _ language: CourseLanguage) throws -> HandoutPage {
+    let name = "\(suite.week)-reference"
+    return try HandoutPage(suite.essays.contains(name) ? "Handout/\(name)" : "README", of: suite, language)
   }
 
   // MARK: Parts

@@ -10,7 +10,7 @@ import TestSupport
 import Testing
 import Weeks
 
-/// A student who types what the first hour of week 3's page says, and nothing else.
+/// A student who types what week 3's page "The first hour" says, and nothing else.
 @Suite("The first hour", .serialized, .courseFolder)
 struct FirstHourTests {
   /// The course folder of that student.
@@ -54,13 +54,12 @@ struct FirstHourTests {
     "each step ends as the page says, with a green scenario and work left to do at the end")
   func walk() throws {
     let desk = try Desk()
-    let page = try HandoutPage("README", of: desk.suite, .english)
-    let part = try #require(page.section("The first hour"))
-    let steps = part.headings(ofLevel: 3).filter { $0.first?.isNumber == true }
+    let page = try HandoutPage("Handout/first-hour", of: desk.suite, .english)
+    let steps = page.headings(ofLevel: 2).filter { $0.first?.isNumber == true }
     #expect(steps.count == 5)
     var results: [ScenarioResult] = []
     for step in steps {
-      let fences = try #require(part.section(step, level: 3)).fences
+      let fences = try #require(page.section(step)).fences
       for block in fences where block.language == "swift" { try desk.type(block.text) }
       let promise = try #require(fences.last { $0.language == "text" }?.text, "\(step) promises nothing")
       results = try desk.run()
