@@ -4,6 +4,7 @@ import Foundation
 import LabKit
 import Languages
 import Platform
+import Runner
 
 /// Builds a week, and keeps what it built under a name made from the sources.
 public struct WeekBuild: Sendable {
@@ -74,7 +75,12 @@ public struct WeekBuild: Sendable {
     try buildWithDigest(waiting: waiting).program
   }
 
-  /// The same, with the digest of the sources that were built.
+  /// Builds the program, and returns a runner for it.
+  public func runner(seed: UInt64, mode: RunMode = .verification(), waiting: () -> Void = {}) throws -> SuiteRunner {
+    SuiteRunner(program: try build(waiting: waiting), baseSeed: seed, mode: mode)
+  }
+
+  /// The program, with the digest of the sources that were built.
   func buildWithDigest(waiting: () -> Void) throws -> (program: String, digest: String) {
     for _ in 0..<5 {
       let digest = try sourceDigest()

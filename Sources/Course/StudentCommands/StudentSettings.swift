@@ -189,14 +189,14 @@ package struct StudentSettings {
       return (due: item.rules.due, work: work.joined(separator: " "), points: points)
     }
     guard let width = rows.map(\.work.count).max() else { return [] }
+    let layout = TableLayout(widths: [16, width, 9], gap: 2)
     let lines = rows.map { row -> Text in
       let distance = row.due.map { due -> Text in
         let time = TimeWords.duration(seconds: Int(abs(due.timeIntervalSince(now))))
         return due < now ? "\(time) ago" : "\(time) from now"
       }
       let date = row.due.map { TimeWords.text($0, in: settings.timeZone) } ?? "–"
-      return
-        "  \(Screen.pad(verbatim: date, 16))  \(Screen.pad(verbatim: row.work, width))  \(Screen.pad(verbatim: row.points, 9))  \(distance ?? "")"
+      return Text(verbatim: "  " + layout.line([date, row.work, row.points, distance?.localized ?? ""]))
     }
     let next: [Text] =
       nextAssignment(now: now).map { ["  Pack the next assignment with: lab submit \($0.name)"] } ?? []

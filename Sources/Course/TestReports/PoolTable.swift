@@ -25,17 +25,8 @@ public struct PoolTable: Sendable {
       ["points", "\(verdict.points)"]
         + pool.bands.indices.map { "\(pool.bands[$0].points) \($0 < verdict.reached ? "✔" : "✘")" })
     let rows = texts.map { $0.map(\.localized) }
-    let widths = (rows.first ?? []).indices.map { column in rows.map { $0[column].displayColumns }.max() ?? 0
-    }
+    let layout = TableLayout(fitting: rows, rightAligned: Set(1...pool.bands.count + 1))
     let remarks = verdict.remarks.map { "      " + $0.localized }
-    lines =
-      remarks + (remarks.isEmpty ? [] : [""])
-      + rows.map { row in
-        let cells = zip(row, widths).enumerated().map { column, cell in
-          let space = String(repeating: " ", count: cell.1 - cell.0.displayColumns)
-          return column == 0 ? cell.0 + space : space + cell.0
-        }
-        return ("      " + cells.joined(separator: "  ")).trimmedAtEnd
-      }
+    lines = remarks + (remarks.isEmpty ? [] : [""]) + rows.map { "      " + layout.line($0) }
   }
 }

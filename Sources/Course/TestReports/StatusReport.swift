@@ -257,9 +257,9 @@ extension StatusReport {
     let attempts: Text =
       status.attempts == 0 ? "" : status.attempts == 1 ? "1 run" : "\(status.attempts) runs"
     let spent = status.spentMilliseconds == 0 ? "–" : duration(status.spentMilliseconds)
-    return
-      "\(Screen.pad(points(of: status), pointsColumns)) \(Screen.pad(state(of: status), stateColumns)) "
-      + "\(Screen.pad(attempts, isCompact ? 7 : 9)) \(progress(spent, ofMinutes: status.stage.minutes))"
+    let cells = [points(of: status), state(of: status), attempts, progress(spent, ofMinutes: status.stage.minutes)]
+    let layout = TableLayout(widths: [pointsColumns, stateColumns, isCompact ? 7 : 9])
+    return Text(verbatim: layout.line(cells.map(\.localized)))
   }
 
   private static func line(_ run: RunSummary) -> Text {
@@ -269,9 +269,9 @@ extension StatusReport {
       run.outcome.flatMap { Outcome(rawValue: $0)?.words }
       ?? (run.state == "running" ? "running" : "interrupted")
     let what = run.arguments.isEmpty ? run.week : Screen.harmless(run.arguments)
-    return
-      "  #\(Screen.pad(verbatim: String(run.id), 4)) \(Screen.pad(outcome, 16)) \(Screen.pad(points, 13)) "
-      + "\(Screen.pad("seed \(Screen.seed(run.seed))", 23)) \(what.cut(toColumns: 30))"
+    let seed: Text = "seed \(Screen.seed(run.seed))"
+    let cells = ["#" + String(run.id), outcome.localized, points.localized, seed.localized, what.cut(toColumns: 30)]
+    return Text(verbatim: "  " + TableLayout(widths: [5, 16, 13, 23]).line(cells))
   }
 
   private static func progress(_ spent: Text, ofMinutes minutes: Int) -> Text {

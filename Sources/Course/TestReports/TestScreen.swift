@@ -143,10 +143,8 @@ public struct TestScreen: Sendable {
       let look = failure.failure.map { "lab replay \($0)" } ?? ""
       let id = Screen.pad(verbatim: result.scenario.id, 14)
       let room = max(1, min(48, (Screen.columns(of: stream) ?? .max) - id.displayColumns - look.count - 4))
-      let line =
-        "  \(id) \(Screen.pad(verbatim: what.shortened(toColumns: room), room)) \(look)"
-        .trimmedAtEnd
-      say(Text(verbatim: line))
+      let line = TableLayout(widths: [0, room]).line([id, what.shortened(toColumns: room), look])
+      say(Text(verbatim: "  " + line))
     }
     if let story { show(story) }
     let colour: Screen.Colour = report.outcome == .passed ? .green : .red

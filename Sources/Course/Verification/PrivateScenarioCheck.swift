@@ -20,9 +20,8 @@ package enum PrivateScenarioCheck {
     guard !scenarios.isEmpty, let repository = try? SolutionCourse.repository(),
       FileManager.default.fileExists(atPath: suite.solutionFolder(in: repository).path)
     else { return }
-    let program = try WeekBuild(suite, in: SolutionCourse.make(suite)).build()
+    let runner = try WeekBuild(suite, in: SolutionCourse.make(suite)).runner(seed: 1)
     for scenario in scenarios {
-      let runner = SuiteRunner(program: program, baseSeed: 1)
       let result = runner.run(scenario, seeds: min(seeds, scenario.seeds))
       guard result.outcome != .passed else { continue }
       if let own, let reason = try ExerciseOutline(of: own).unrepeatable(result, runner) {

@@ -30,24 +30,21 @@ extension Verifier {
     guard !mutants.isEmpty else {
       throw UsageError("none of these mutants is for \(scenarioNames.joined(separator: " "))")
     }
-    let width = mutants.map(\.name.count).reduce(34, max)
-    Screen.say(
-      "\(Screen.pad(verbatim: "mutant", width)) caught  by              seeds, most  seconds, most   what broke"
-    )
+    let layout = TableLayout(widths: [mutants.map(\.name.count).reduce(34, max), 7, 15, 12, 15])
+    Screen.say(verbatim: layout.line(["mutant", "caught", "by", "seeds, most", "seconds, most", "what broke"]))
     try PatchBench.forEach(mutants, of: suite) { mutant, course in
       guard let patch = mutant.patch else { throw LabError("\(mutant.name) is not a mutant") }
-      var program = try WeekBuild(suite, in: course).build()
+      var runner = try WeekBuild(suite, in: course).runner(seed: base)
       let scenarios = try ordered(scenarios(for: patch, suite), for: patch)
       let started = SuspendingClock.now
       let catches = try (0..<runs).compactMap { run in
         // An optimised build comes to the same, and pays where the runs that remain would take long.
         if run > 0, started.duration(to: .now) / run * (runs - run) > .seconds(45) {
-          program = try WeekBuild(suite, in: course, .release).build()
+          runner = try WeekBuild(suite, in: course, .release).runner(seed: base)
         }
         return try firstCatch(
-          scenarios, of: suite, SuiteRunner(program: program, baseSeed: SuiteRunner.seed(run, base: base)))
+          scenarios, of: suite, runner.seeded(SuiteRunner.seed(run, base: base)))
       }
-      let runner = SuiteRunner(program: program, baseSeed: base)
       let evidence = catches.first.flatMap { first in
         suite.exercise.map { _ in
           MutantEvidence(after: first.result, in: scenarios, runner.seeded(first.base))
@@ -61,16 +58,13 @@ extension Verifier {
       let cited = found.catches.compactMap(\.result.requirement)
       unlisted.formUnion(Set(cited.map(\.id)).subtracting(suite.requirements.map(\.id)))
       let broken = found.catches.first.map { $0.result.requirement?.title ?? $0.result.outcome.words }
-      let columns = [
-        (mutant.name, width),
-        ("\(found.catches.count)/\(runs)", 7),
-        (Set(found.catches.map(\.result.scenario.id)).sorted().joined(separator: " "), 15),
-        (Self.medianAndMost(found.catches.map(\.result.seedsRun)) { "\($0)" }, 12),
-        (Self.medianAndMost(found.catches.map(\.wallMilliseconds), Screen.seconds), 15),
+      let cells = [
+        mutant.name, "\(found.catches.count)/\(runs)",
+        Set(found.catches.map(\.result.scenario.id)).sorted().joined(separator: " "),
+        Self.medianAndMost(found.catches.map(\.result.seedsRun)) { "\($0)" },
+        Self.medianAndMost(found.catches.map(\.wallMilliseconds), Screen.seconds), broken?.english ?? "",
       ]
-      Screen.say(
-        verbatim: columns.map { Screen.pad(verbatim: $0, $1) }.joined(separator: " ") + " "
-          + (broken?.english ?? ""))
+      Screen.say(verbatim: layout.line(cells))
     }
     for warning in warnings { Screen.warn(Text(verbatim: warning)) }
     let scope = scenarioNames.isEmpty ? "" : " in \(scenarioNames.joined(separator: " "))"

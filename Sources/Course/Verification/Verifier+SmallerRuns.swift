@@ -15,8 +15,7 @@ extension Verifier {
       throw UsageError(
         "there is nothing to check: runs of \(scenarioNames.joined(separator: " ")) are never shrunk")
     }
-    let program = try WeekBuild(suite, in: SolutionCourse.make(suite), .release).build()
-    let runner = SuiteRunner(program: program, baseSeed: base)
+    let runner = try WeekBuild(suite, in: SolutionCourse.make(suite), .release).runner(seed: base)
     let pool = runner.makePool()
     var (count, failures) = (0, 0)
     for scenario in scenarios {

@@ -17,9 +17,7 @@ extension Verifier {
       let chosen = try scenarios(for: soaked.patch, suite)
       guard !chosen.isEmpty else { continue }
       Screen.say(verbatim: soaked.name == Design.referenceName ? "the solution" : soaked.name)
-      let program = try WeekBuild(suite, in: soaked.course(of: suite), configuration).build()
-      let runner = SuiteRunner(
-        program: program, baseSeed: base, mode: .verification(isApart: apart, hasFreshBoots: apart))
+      let runner = try WeekBuild(suite, in: soaked.course(of: suite), configuration).runner(seed: base, mode: .verification(isApart: apart, hasFreshBoots: apart))
       results += try SuiteSession(suite: suite, runner: runner, seeds: seeds ?? 10_000, runsAll: true) {
         event in
         guard case .scenarioEnded(_, let result) = event else { return }

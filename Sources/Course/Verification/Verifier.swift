@@ -105,8 +105,7 @@ package struct Verifier: Sendable {
       throw UsageError("none of these variants covers \(scenarioNames.joined(separator: " "))")
     }
     try PatchBench.forEach(covering, of: suite) { variant, course in
-      let program = try WeekBuild(suite, in: course, configuration).build()
-      let runner = SuiteRunner(program: program, baseSeed: base)
+      let runner = try WeekBuild(suite, in: course, configuration).runner(seed: base)
       return try SuiteSession(suite: suite, runner: runner, seeds: seeds, runsAll: true).run(
         scenarios(for: variant.patch, suite))
     } tell: { variant, results in

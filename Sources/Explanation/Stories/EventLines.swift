@@ -25,8 +25,7 @@ package struct EventLines {
 
   /// A time, right-aligned, as the lines of a listing begin.
   package static func time(_ microseconds: Int, width: Int = 11) -> String {
-    let text = tenths(of: microseconds) + " ms"
-    return String(repeating: " ", count: max(0, width - text.count)) + text + "  "
+    (tenths(of: microseconds) + " ms").rightAligned(inColumns: width) + "  "
   }
 
   /// Milliseconds with one decimal.

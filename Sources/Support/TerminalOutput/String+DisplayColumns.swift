@@ -4,6 +4,11 @@ extension String {
   /// The columns that the text takes on a terminal: Korean and other wide characters take two.
   package var displayColumns: Int { reduce(0) { $0 + Terminal.columns(of: $1) } }
 
+  /// The text at the right edge of so many columns.
+  package func rightAligned(inColumns width: Int) -> String {
+    String(repeating: " ", count: max(0, width - displayColumns)) + self
+  }
+
   /// The text cut to so many columns, with a mark if something is missing.
   package func cut(toColumns limit: Int) -> String {
     guard displayColumns > limit else { return self }

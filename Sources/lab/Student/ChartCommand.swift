@@ -55,11 +55,11 @@ struct ChartCommand: ParsableCommand {
     defer { progress.erase() }
     Interrupt.beforeEnding { progress.erase() }
     progress.begin("building \(suite.week)")
-    let program = try WeekBuild(suite, in: course).build {
+    let runner = try WeekBuild(suite, in: course).runner(seed: seed) {
       Screen.note("waiting for another build in this course folder")
     }
     progress.begin("drawing")
-    let chart = plan.make(SuiteRunner(program: program, baseSeed: seed))
+    let chart = plan.make(runner)
     Interrupt.stopHereIfPending()
     return chart
   }

@@ -104,7 +104,7 @@ struct ReplayCommand: ParsableCommand {
       }
       return course.asStarted(week)
     }
-    return try project.loaded(by: SuiteRunner(program: WeekBuild(project, in: course).build(), baseSeed: 0))
+    return try project.loaded(by: WeekBuild(project, in: course).runner(seed: 0))
   }
 
   private func record(in store: ProgressStore, of project: String?) throws -> FailureRecord {

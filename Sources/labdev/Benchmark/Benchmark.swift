@@ -73,8 +73,7 @@ package enum Benchmark {
 
   /// Prints the speed and the memory of `lab explore` in one plan, on the solution. Call it first, while the heap is small.
   package static func explore(_ name: String, of suite: Suite, maxStates: Int) throws {
-    let runner = SuiteRunner(
-      program: try WeekBuild(suite, in: SolutionCourse.make(suite), .release).build(), baseSeed: 1)
+    let runner = try WeekBuild(suite, in: SolutionCourse.make(suite), .release).runner(seed: 1)
     for var explorer in suite.stages.compactMap({ StageExplorer($0, in: suite, runner: runner) }) {
       guard var plan = explorer.exploration.plans.first(where: { $0.name == name }) else { continue }
       // In a small search, the memory that `lab` needs anyway would dominate.

@@ -21,13 +21,8 @@ extension Verifier {
     let rows = survey.rows(of: scenarios, runs: runs) { progress.advance(to: $0) }
     progress.erase()
     Screen.say(
-      "\(Screen.pad(verbatim: "nodes", 32)) \(Screen.pad(verbatim: "runs", 6)) \(Screen.pad(verbatim: "handlers", 12)) traces that differ"
-    )
-    for row in rows {
-      Screen.say(
-        "\(Screen.pad(verbatim: row.way.description, 32)) \(Screen.pad(verbatim: "\(row.runs)", 6)) \(Screen.pad(verbatim: "\(row.calls)", 12)) "
-          + "\(row.differing.count)")
-    }
+      table: [["nodes", "runs", "handlers", "traces that differ"]]
+        + rows.map { [$0.way.description, "\($0.runs)", "\($0.calls)", "\($0.differing.count)"] })
     for row in rows {
       for (scenario, seed) in row.differing.prefix(5) {
         Screen.say("\(row.way): \(scenario), seed \(Screen.seed(seed))")

@@ -33,7 +33,7 @@ extension Verifier {
     var hasFailed = false
     try PatchBench.forEach(programs.filter { try !exploredStages(of: suite, for: $0).isEmpty }, of: suite) {
       program, course in
-      try explore(program, of: suite, SuiteRunner(program: WeekBuild(suite, in: course).build(), baseSeed: 1))
+      try explore(program, of: suite, WeekBuild(suite, in: course).runner(seed: 1))
     } tell: { program, results in
       let passes = results.allSatisfy { variants ? $0.outcome != .violated : $0.outcome == .complete }
       hasFailed = hasFailed || !passes
@@ -78,7 +78,7 @@ extension Verifier {
     try PatchBench.forEach(
       mutants(of: suite).filter { try !exploredStages(of: suite, for: $0).isEmpty }, of: suite
     ) { mutant, course -> Comparison? in
-      let runner = SuiteRunner(program: try WeekBuild(suite, in: course).build(), baseSeed: base)
+      let runner = try WeekBuild(suite, in: course).runner(seed: base)
       let ids = try exploredStages(of: suite, for: mutant).flatMap(\.scenarios).map(\.id)
       let scenarios = try mutant.patch.map { try ordered(self.scenarios(for: $0, suite), for: $0) } ?? []
       guard let caught = try firstCatch(scenarios.filter { ids.contains($0.id) }, of: suite, runner)?.result,

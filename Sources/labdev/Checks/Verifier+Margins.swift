@@ -22,9 +22,8 @@ extension Verifier {
     for measured in try [reference] + variants(of: suite, allowingNone: true) {
       let design = measured == reference ? "solution" : measured.name
       let course = try measured.course(of: suite)
-      let program = try WeekBuild(suite, in: course, .release).build()
       Screen.note("measuring \(design)")
-      let runner = SuiteRunner(program: program, baseSeed: base, mode: .verification(keeping: .measurements))
+      let runner = try WeekBuild(suite, in: course, .release).runner(seed: base, mode: .verification(keeping: .measurements))
       for scenario in try scenarios(for: measured.patch, suite) {
         // A scenario that measures nothing in its first run has no budget.
         guard !runner.run(scenario, seeds: 1).measurements.isEmpty else { continue }
@@ -33,10 +32,8 @@ extension Verifier {
         }
       }
     }
-    Screen.say(
-      "\(Screen.pad(verbatim: "scenario", 12)) \(Screen.pad(verbatim: "quantity", 44)) \(Screen.pad(verbatim: "bound", 10)) "
-        + "\(Screen.pad(verbatim: "solution", 9)) \(Screen.pad(verbatim: "worst", 7)) \(Screen.pad(verbatim: "margin", 7)) of"
-    )
+    let layout = TableLayout(widths: [12, 44, 10, 9, 7, 7])
+    Screen.say(verbatim: layout.line(["scenario", "quantity", "bound", "solution", "worst", "margin", "of"]))
     let quantities = Dictionary(grouping: needs) { "\($0.scenario) \($0.measurement.quantity.english)" }
     for (_, needs) in quantities.sorted(by: { $0.key < $1.key }) {
       guard let first = needs.first else { continue }
@@ -45,10 +42,10 @@ extension Verifier {
       }
       let (bound, margin) = Self.describe(worst.measurement)
       let own = needs.first { $0.design == "solution" }.map { "\($0.measurement.value)" } ?? "-"
-      Screen.say(
-        "\(Screen.pad(verbatim: first.scenario, 12)) \(Screen.pad(first.measurement.quantity, 44)) \(Screen.pad(verbatim: bound, 10)) "
-          + "\(Screen.pad(verbatim: own, 9)) \(Screen.pad(verbatim: "\(worst.measurement.value)", 7)) \(Screen.pad(verbatim: margin, 7)) "
-          + Text(verbatim: worst.design))
+      let cells = [
+        first.scenario, first.measurement.quantity.localized, bound, own, "\(worst.measurement.value)", margin, worst.design,
+      ]
+      Screen.say(verbatim: layout.line(cells))
     }
   }
 

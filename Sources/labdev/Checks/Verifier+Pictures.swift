@@ -26,8 +26,7 @@ extension Verifier {
     for (patch, mistake) in mistakes {
       let stage = try suite.stage(named: mistake.stage)
       let course = try SolutionCourse.make(suite, patch: patch)
-      let program = try WeekBuild(suite, in: course).build()
-      let runner = SuiteRunner(program: program, baseSeed: base)
+      let runner = try WeekBuild(suite, in: course).runner(seed: base)
       let name = "\(mistake.stage).\(mistake.number) \(patch.deletingPathExtension().lastPathComponent)"
       let present = try MistakePicture.all(of: stage, in: suite).first { $0.number == mistake.number }
       let now = try present.flatMap { try redrawn($0.trace, suite, runner) }
@@ -121,7 +120,7 @@ extension Verifier {
     -> FailureTrace?
   {
     // Only a search runs long enough to repay an optimised build.
-    let runner = SuiteRunner(program: try WeekBuild(suite, in: course, .release).build(), baseSeed: base)
+    let runner = try WeekBuild(suite, in: course, .release).runner(seed: base)
     var best: (scenario: Scenario, seed: UInt64, run: ShrunkRun)?
     func rank(_ run: ShrunkRun) -> (Int, Int) { (run.result.isUnconditional ? 0 : 1, run.after.events) }
     // What its own stage does not bring out, a later one may.
@@ -140,7 +139,7 @@ extension Verifier {
       if run.result.isUnconditional, run.after.events <= (scenario.id == aimed ? 300 : 80) { break }
     }
     // It is drawn with the build that later checks it.
-    let unoptimised = SuiteRunner(program: try WeekBuild(suite, in: course).build(), baseSeed: base)
+    let unoptimised = try WeekBuild(suite, in: course).runner(seed: base)
     return try best.map { scenario, seed, run in
       let stopped = runner.stoppedEarly(run.result, of: scenario, seed: seed, run.alterations)
       return try trace(scenario, seed, stopped?.alterations ?? run.alterations, suite, unoptimised)

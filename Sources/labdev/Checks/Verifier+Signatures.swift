@@ -21,9 +21,7 @@ extension Verifier {
     }
     if only == nil && shard == nil { bugs.keep(only: all) }
     try PatchBench.forEach(missing, of: suite) { patch, course in
-      let program = try WeekBuild(suite, in: course, .debug).build()
-      return FailureSignature(
-        of: try scenarios(for: patch, suite), SuiteRunner(program: program, baseSeed: base))
+      try FailureSignature(of: scenarios(for: patch, suite), WeekBuild(suite, in: course).runner(seed: base))
     } tell: { patch, signature in
       let name = patch.deletingPathExtension().lastPathComponent
       do {

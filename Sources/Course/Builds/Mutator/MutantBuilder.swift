@@ -41,7 +41,7 @@ package struct MutantBuilder {
     }
     try write(changed)
     guard isSandboxed else {
-      return SuiteRunner(program: try WeekBuild(suite, in: course).build(), baseSeed: 0)
+      return try WeekBuild(suite, in: course).runner(seed: 0)
     }
     return SuiteRunner(
       program: try SandboxedBuild(suite, in: course, .debug).run().path, baseSeed: 0,

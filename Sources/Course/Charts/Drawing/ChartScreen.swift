@@ -52,9 +52,7 @@ public enum ChartScreen {
           let figureColumns = figureColumns(ofColumn: column)
           let scale = panel.scale(ofColumn: column)
           let bar = Bar(cell.parts, of: scale, columns: max(1, cellColumns - figureColumns - 1)).text
-          let figure = String(
-            repeating: " ", count: max(0, figureColumns - cell.words.localized.displayColumns))
-          return bar + " " + figure + cell.words.localized
+          return bar + " " + cell.words.localized.rightAligned(inColumns: figureColumns)
         })
     }
 
@@ -67,10 +65,8 @@ public enum ChartScreen {
     private func cut(_ text: Text) -> String { text.shortened(toColumns: cellColumns) }
 
     private func row(_ title: Text, _ cells: [String]) -> String {
-      let title = Screen.pad(verbatim: title.shortened(toColumns: titleColumns), titleColumns)
-      let gap = String(repeating: " ", count: ChartScreen.gap)
-      return ([gap + title] + cells.map { Screen.pad(verbatim: $0, cellColumns) }).joined(separator: gap)
-        .trimmedAtEnd
+      let layout = TableLayout(widths: [0, titleColumns] + cells.map { _ in cellColumns }, gap: ChartScreen.gap)
+      return layout.line(["", title.shortened(toColumns: titleColumns)] + cells)
     }
   }
 

@@ -40,7 +40,7 @@ enum PlotScreen {
   }
 
   private static func padded(_ text: String) -> String {
-    String(repeating: " ", count: max(0, 3 - text.count)) + text
+    text.rightAligned(inColumns: 3)
   }
 
   private static func short(_ value: Double) -> String {

@@ -45,7 +45,7 @@ extension Hunt {
   package var summary: Text {
     let state: Text = record.isRevealed ? "revealed" : record.isSolved ? "solved" : "not solved yet"
     let place = FileManager.default.fileExists(atPath: course.folder.path) ? displayPath() : ""
-    return "  \(Screen.pad(verbatim: name, 7)) \(Screen.pad(state, 16)) \(place)"
+    return Text(verbatim: "  " + TableLayout(widths: [7, 16]).line([name, state.localized, place]))
   }
 
   /// What follows a run in the hunt's folder. It is solved once the whole stage passes, and the run that it began with.

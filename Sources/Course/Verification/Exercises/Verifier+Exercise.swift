@@ -128,8 +128,7 @@ extension Verifier {
   }
 
   private func verifyRepetition(_ suite: Suite, _ base: UInt64) throws {
-    let program = try WeekBuild(suite, in: SolutionCourse.make(suite), .release).build()
-    let together = SuiteRunner(program: program, baseSeed: base)
+    let together = try WeekBuild(suite, in: SolutionCourse.make(suite), .release).runner(seed: base)
     let runners = [together, together.switched(to: .verification(isApart: true))].map { ($0, $0.makePool()) }
     let differing = try scenarios(for: nil, suite).filter { scenario in
       (0..<min(3, seeds ?? 3)).map { scenario.seed($0, base: base) }.contains { seed in
@@ -146,7 +145,7 @@ extension Verifier {
 
   private func verifyStarter(_ suite: Suite, _ base: UInt64) throws {
     let course = try SolutionCourse.make(suite, replacingSourcesWith: [:])
-    let runner = SuiteRunner(program: try WeekBuild(suite, in: course).build(), baseSeed: base)
+    let runner = try WeekBuild(suite, in: course).runner(seed: base)
     try report(
       "the starter passes no scenario", problems: Self.starterProblems(in: scenarios(for: nil, suite), runner)
     )

@@ -41,8 +41,7 @@ extension Verifier {
 
   /// Throws a `UsageError` if the checks name a program that the starter's entry point lacks.
   func requirePrograms(of outline: ExerciseOutline, in suite: Suite) throws {
-    let program = try WeekBuild(suite, in: SolutionCourse.make(suite), .release).build()
-    let names = SuiteRunner(program: program, baseSeed: 0).programNames()
+    let names = try WeekBuild(suite, in: SolutionCourse.make(suite), .release).runner(seed: 0).programNames()
     // A solution that does not start is reported when it runs.
     guard !names.isEmpty, let missing = outline.programs.first(where: { !names.contains($0.name) }) else {
       return

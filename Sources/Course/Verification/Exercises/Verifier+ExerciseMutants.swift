@@ -23,7 +23,7 @@ extension Verifier {
     allSeeds.seeds = nil
     let mutants = try designs(of: suite).flatMap(\.mutants)
     try PatchBench.forEach(mutants, of: suite) { [allSeeds] mutant, course in
-      let runner = SuiteRunner(program: try WeekBuild(suite, in: course).build(), baseSeed: base)
+      let runner = try WeekBuild(suite, in: course).runner(seed: base)
       let all = try scenarios(for: mutant.patch, suite)
       let scenarios = try mutant.patch.map { try ordered(all, for: $0) } ?? all
       return try allSeeds.firstCatch(scenarios, of: suite, runner).map {
@@ -54,7 +54,7 @@ extension Verifier {
     let wanted = Set(outline.checks.filter { !findings.brokenChecks.contains($0.id) }.flatMap(\.scenarios))
     guard !wanted.isEmpty else { return }
     try PatchBench.forEach(mutants, of: suite) { mutant, course in
-      let runner = SuiteRunner(program: try WeekBuild(suite, in: course).build(), baseSeed: base)
+      let runner = try WeekBuild(suite, in: course).runner(seed: base)
       let pool = runner.makePool()
       return try scenarios(for: mutant.patch, suite).filter { wanted.contains($0.id) }.flatMap { scenario in
         (0..<min(Self.probedSeeds, scenario.seeds)).flatMap {

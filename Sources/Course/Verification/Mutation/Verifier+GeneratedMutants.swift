@@ -112,7 +112,7 @@ extension Verifier {
         scenarios.filter(\.isShrunk), of: suite, SuiteRunner(program: unoptimised, baseSeed: base))
       ?? firstCatch(
         scenarios, of: suite,
-        SuiteRunner(program: WeekBuild(suite, in: course, .release).build(), baseSeed: base))
+        WeekBuild(suite, in: course, .release).runner(seed: base))
     return found.map { .caught(by: $0.result.scenario.id) } ?? .survived
   }
 }

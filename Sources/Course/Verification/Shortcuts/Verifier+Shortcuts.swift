@@ -28,7 +28,7 @@ extension Verifier {
       let shortcuts = chosen.filter { $0.suite.language.id == suite.language.id }.map(\.shortcut)
       let limits = Dictionary(uniqueKeysWithValues: shortcuts.map { ($0.program, $0.limits) })
       try PatchBench.forEach(shortcuts.map(\.program), of: suite) { program, course in
-        let runner = SuiteRunner(program: try WeekBuild(suite, in: course).build(), baseSeed: base)
+        let runner = try WeekBuild(suite, in: course).runner(seed: base)
         return try limits[program, default: []].map { (limit: $0, results: try run(against: $0, runner)) }
       } tell: { program, stages in
         stages.flatMap(\.results).forEach(scenarioEnded)

@@ -87,8 +87,7 @@ struct StepTrial {
   }
 
   private func checker(in course: Course, _ configuration: WeekBuild.Configuration) throws -> StepChecker {
-    let program = try WeekBuild(stage.suite, in: course, configuration).build()
-    let runner = SuiteRunner(program: program, baseSeed: baseSeed, mode: .student(isApart: false))
+    let runner = try WeekBuild(stage.suite, in: course, configuration).runner(seed: baseSeed, mode: .student(isApart: false))
     return StepChecker(stage.suite, in: course, runner: runner)
   }
 

@@ -158,7 +158,7 @@ struct CodeListing {
     }
     if statement.kind != .call {
       let number = String(statement.line)
-      let gutter = String(repeating: " ", count: max(0, 4 - number.count)) + number + (hidesCalls ? "+" : " ")
+      let gutter = number.rightAligned(inColumns: 4) + (hidesCalls ? "+" : " ")
       append(
         passesException ? text + " ✘" : text, gutter: gutter, at: block.row,
         rows[block.row].raises == true ? .red : nil)

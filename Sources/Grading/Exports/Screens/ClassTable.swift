@@ -49,11 +49,10 @@ struct ClassTable {
       Self.minNameWidth, min(columns, 110) - 9 - widest, wraps ? min(longest, columns - 1 - widest) : longest)
     for (number, block) in blocks.enumerated() {
       if number > 0 { Screen.say() }
+      let layout = TableLayout(
+        widths: [nameWidth + 1] + block.map { widths[$0] }, gap: 0, rightAligned: Set(block.indices.map { $0 + 1 }))
       for (row, name) in names.enumerated() {
-        let line =
-          Screen.pad(verbatim: Screen.harmlessLine(name, columns: nameWidth), nameWidth + 1)
-          + block.map { cells[$0][row].isEmpty ? "" : GradebookScreen.right(cells[$0][row], widths[$0]) }
-          .joined()
+        let line = layout.line([Screen.harmlessLine(name, columns: nameWidth)] + block.map { cells[$0][row] })
         Screen.say(verbatim: row < headerRows ? Screen.paint(verbatim: line, row == 0 ? .bold : .grey) : line)
       }
     }

@@ -129,11 +129,11 @@ package struct GradebookScreen {
     }
     let failing = statistics.lines.filter { $0.failed > 0 }
     Screen.say()
+    let layout = TableLayout(widths: [10, 10], gap: 2, rightAligned: [0])
     for line in failing.sorted(by: { $0.failed > $1.failed }) {
       let count = "\(line.failed) of \(line.failed + line.passed)"
       let bar = String(repeating: "█", count: (10 * line.failed + 5) / max(1, line.failed + line.passed))
-      let text =
-        "\(Self.right(count, 10))  \(Screen.pad(verbatim: bar, 10))  \(Screen.pad(verbatim: line.scenario, 14)) \(line.title)"
+      let text = layout.line([count, bar, Screen.pad(verbatim: line.scenario, 14) + " " + line.title])
       Screen.say(verbatim: Screen.harmlessLine(text, columns: columns))
     }
     if !statistics.unjudged.isEmpty {
@@ -192,8 +192,4 @@ package struct GradebookScreen {
   }
 
   static func words(_ outcome: String) -> String { Outcome(rawValue: outcome)?.words.english ?? outcome }
-
-  static func right(_ text: String, _ width: Int) -> String {
-    String(repeating: " ", count: max(1, width - text.count)) + text
-  }
 }

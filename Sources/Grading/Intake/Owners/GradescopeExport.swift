@@ -37,6 +37,8 @@ package struct GradescopeExport {
     let document: Node?
     do {
       document = try compose(yaml: FileText.decode(Data(contentsOf: URL(fileURLWithPath: file))), .basic)
+    } catch let problem as FileProblem {
+      throw SettingsError(file: file, line: problem.line, words: problem.reason)
     } catch {
       throw SettingsError(
         file: file, line: nil,

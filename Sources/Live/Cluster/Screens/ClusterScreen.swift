@@ -41,8 +41,7 @@ package enum ClusterScreen {
 
   /// A time since the beginning, as wide as others.
   package static func time(_ milliseconds: Int) -> String {
-    let text = Screen.seconds(milliseconds)
-    return String(repeating: " ", count: max(0, 9 - text.count)) + text
+    Screen.seconds(milliseconds).rightAligned(inColumns: 9)
   }
 
   package static func lines(of report: ChaosRun.Report) -> [String] {

@@ -22,7 +22,7 @@ struct LogTable {
     let count = max(1, min(Self.maxEntries, (columns - Self.margins) / width))
     let end = min(last, max(count, min(last, picture.violation.index ?? last) + count / 2))
     let indices = max(1, end - count + 1)...end
-    func cell(_ text: String) -> String { String(repeating: " ", count: max(0, width - text.count)) + text }
+    func cell(_ text: String) -> String { text.rightAligned(inColumns: width) }
     let header = indices.map { cell($0 == picture.violation.index ? "▾\($0) " : "\($0) ") }.joined()
     let hasSnapshot = nodes.contains { states[$0]?.status["snapshot"] ?? "0" != "0" }
     let legend =

@@ -22,8 +22,7 @@ extension Verifier {
   private func searchWitnesses(_ suite: Suite, _ base: UInt64) throws {
     var table = try RequirementWitnesses(of: suite, in: SolutionCourse.repository())
     try PatchBench.forEach(mutants(of: suite), of: suite) { mutant, course in
-      let runner = SuiteRunner(
-        program: try WeekBuild(suite, in: course).build(), baseSeed: base, mode: .verification().sequential)
+      let runner = try WeekBuild(suite, in: course).runner(seed: base, mode: .verification().sequential)
       return try scenarios(for: mutant.patch, suite).flatMap { scenario in
         (0..<min(scenario.seeds, seeds ?? Self.witnessSeeds)).compactMap { number in
           let seed = scenario.seed(number, base: base)

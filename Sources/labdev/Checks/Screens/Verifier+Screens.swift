@@ -30,7 +30,7 @@ extension Verifier {
     var unfairCount = 0
     try PatchBench.forEach(mutants, of: suite) { mutant, course -> ScreenCheck? in
       let file = folder?.appendingPathComponent("\(suite.week)-\(mutant.name.replacing("/", with: "-"))")
-      let runner = SuiteRunner(program: try WeekBuild(suite, in: course).build(), baseSeed: base)
+      let runner = try WeekBuild(suite, in: course).runner(seed: base)
       guard let (failure, explanation) = try explain(mutant, of: suite, runner, savedAt: file),
         let program = correct[mutant.design]
       else { return nil }
@@ -93,8 +93,7 @@ extension Verifier {
     let rows = Clue.allCases.map { clue in
       let gained = checks.count { $0.showsCause && $0.showsCauseWithout[clue] == false }
       let lost = checks.count { !$0.showsCause && $0.showsCauseWithout[clue] == true }
-      return Screen.pad(verbatim: clue.rawValue, 20) + Screen.pad(verbatim: "\(gained)", 8)
-        + String(lost)
+      return TableLayout(widths: [19, 7]).line([clue.rawValue, String(gained), String(lost)])
     }
     return [
       "The screen shows the cause for \(checks.count(where: \.showsCause)) of \(checks.count) mutants.",

@@ -21,8 +21,7 @@ extension Verifier {
     try PatchBench.forEach(programs, of: suite) { program, course in
       let scenarios = try scenariosWithRules(for: program, suite)
       let configuration = scenarios.count < Self.minScenariosToOptimise ? .debug : configuration
-      let runner = SuiteRunner(
-        program: try WeekBuild(suite, in: course, configuration).build(), baseSeed: base)
+      let runner = try WeekBuild(suite, in: course, configuration).runner(seed: base)
       return try scenarios.compactMap { try firstBrokenStep(in: $0, runner) }
     } tell: { program, broken in
       if broken.isEmpty { return Screen.say(verbatim: "✔ \(program.name)") }
