@@ -56,14 +56,7 @@ struct ManualTests {
     }
   }
 
-  @Test func `Every released name still identifies one page`() {
-    let released = """
-      architecture assignments assistants backups changing-grades class-files cluster-api contributing exercises explore
-      exports figures final-projects grade-json gradescope grading history-format install instructor-guide languages manual
-      node-protocol planning private-scenarios project-tutorial projects settings shared-server slurm status-json
-      student-guide suites teaching test-json trace-json workshop workshop-api
-      """.split(whereSeparator: \.isWhitespace).map(String.init)
-    #expect(Set(released).subtracting(Manual.pages) == [])
+  @Test func `A name identifies one page`() {
     #expect(Set(Manual.pages).count == Manual.pages.count)
   }
 

@@ -38,18 +38,16 @@ package struct Admission: Codable, Sendable {
 
 /// What the instructor has published to every participant.
 package struct CourseUpdates: Codable, Sendable, Equatable {
-  /// The public part of `course.yaml` in a form that every released client reads; nil if the course has none.
+  /// The public part of `course.yaml`; nil if the course has none.
   package let settings: String?
-  /// The same with the key `topics`, if the course has that.
-  package var settingsWithTopics: String?
   /// The SHA-256 of each file of catch-up code, by its name.
   package let catchUp: [String: String]
   /// When this participant last got a reply; nil if never.
   package var replyMilliseconds: Int?
   /// The digest of the public part of each assigned exercise, by its name. The server never sends the exercise itself.
-  package var exercises: [String: String]?
+  package var exercises: [String: String] = [:]
   /// This participant's own due dates where those differ from the class's, in milliseconds since 1970, by assignment.
-  package var dueMilliseconds: [String: Int]?
+  package var dueMilliseconds: [String: Int] = [:]
 
   /// Creates the response.
   package init(settings: String?, catchUp: [String: String]) {

@@ -34,7 +34,7 @@ package enum Route: String, CaseIterable, Sendable {
 /// What `lab` and the server must agree on.
 package enum WorkshopProtocol {
   /// Rises when a client of the previous version could no longer work.
-  package static let version: Int = 1
+  package static let version: Int = 2
   /// The request header that has the client's version.
   package static let header: String = "Lab-Protocol"
   /// The size of the largest archive or shared question that the server takes.

@@ -16,10 +16,10 @@ extension Membership {
     let updates = try connection(timeoutSeconds: timeoutSeconds).response(
       CourseUpdates.self, to: .progress, body: .message(report))
     try expectReply(sentAt: updates.replyMilliseconds)
-    try save(exerciseDigests: updates.exercises ?? [:])
+    try save(exerciseDigests: updates.exercises)
     let changes = [
-      try update(settings: updates.settingsWithTopics ?? updates.settings, suites),
-      try update(catchUp: updates.catchUp), try update(ownDues: updates.dueMilliseconds ?? [:]),
+      try update(settings: updates.settings, suites),
+      try update(catchUp: updates.catchUp), try update(ownDues: updates.dueMilliseconds),
     ]
     if changes.contains(true) { try save(Data(), as: Self.unseenMarker) }
   }

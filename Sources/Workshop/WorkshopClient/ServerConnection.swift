@@ -45,11 +45,6 @@ struct ServerConnection {
   {
     let (status, content) = try exchange(options(for: route, query, body))
     if (200..<300).contains(status) { return content }
-    let isUnknownRoute =
-      status == 404 && (try? JSONDecoder().decode(Refusal.Body.self, from: content))?.message == nil
-    if isUnknownRoute, [.share, .replies, .submission].contains(route) {
-      throw ServerProblem(text: Refusal.oldServer.message, isTemporary: false)
-    }
     let isTemporary = status >= 500 || status == 429
     guard let refusal = try? JSONDecoder().decode(Refusal.Body.self, from: content) else {
       guard isTemporary else { throw notAServer }

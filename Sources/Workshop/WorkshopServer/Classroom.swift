@@ -24,8 +24,6 @@ final class Classroom: Sendable {
     var roomCode: String?
     /// The public part of `course.yaml`.
     var publicSettings: String?
-    /// The same with its topics, if it has any.
-    var publicSettingsWithTopics: String?
 
     var settings: CourseSettings { open.settings.settings }
 
@@ -70,7 +68,6 @@ final class Classroom: Sendable {
     let state = state
     var updates = CourseUpdates(
       settings: state.publicSettings, catchUp: folder.catchUpFiles().mapValues { SHA256.hexadecimal($0) })
-    updates.settingsWithTopics = state.publicSettingsWithTopics
     updates.exercises = state.exercises
     updates.dueMilliseconds = state.open.schedule.ownDues(by: state.extensions[student] ?? []).mapValues(
       \.milliseconds)
@@ -124,10 +121,7 @@ final class Classroom: Sendable {
     new.roomCode = try folder.updateCodes(from: new.open.gradebook)
     // Participants keep the deadlines of an exercise while it is broken.
     if new.settings.skippedNames.isEmpty || new.publicSettings == nil {
-      let weeks = new.open.suites.map(CourseWeek.init)
-      new.publicSettings =
-        new.open.settings.text.isEmpty ? nil : new.settings.publicTextWithoutTopics(among: weeks)
-      new.publicSettingsWithTopics = new.settings.topics == nil ? nil : new.settings.publicText
+      new.publicSettings = new.open.settings.text.isEmpty ? nil : try new.settings.publicText
     }
     let former = current.withLock { exchange(&$0, with: new) }
     // A new student may be the teammate that a held upload names.

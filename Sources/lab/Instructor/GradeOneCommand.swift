@@ -15,15 +15,13 @@ struct GradeOneCommand: ParsableCommand {
 
   @Argument var digest: String
   @Option var gradebook: String
-  @Option(transform: GradingParameters.init(json:)) var terms: GradingParameters?
+  @Option(name: .customLong("terms"), transform: GradingParameters.init(json:)) var parameters: GradingParameters
   @Option(help: "The version of the class's checks that the solution was tried with.") var checks: String?
   @Flag(help: "Print a provisional result as JSON, and record nothing.") var quick = false
-  @OptionGroup var released: SeparateTermsOptions
 
   func run() throws {
     // Killed with the command that started it, it leaves the rest to the next one.
     CurrentProcess.endWithParent()
-    let parameters = try terms ?? released.parameters()
     let open = try OpenGradebook(Gradebook(file: gradebook), warns: false)
     if quick { return try check(parameters, in: open.gradebook) }
     let terms = try GradingTerms(

@@ -79,7 +79,7 @@ extension PackageCommand {
 
   private func studentTree(with settings: CourseSettings?) throws -> InstallTree {
     var tree = try release.tree(listing: StudentListing.self)
-    tree.additions[SettingsFile.name] = settings?.publicText
+    tree.additions[SettingsFile.name] = try settings?.publicText
     let suites = handedOutSuites(under: settings)
     try requireReady(suites, under: settings ?? CourseSettings())
     let exercises = suites.compactMap(\.exercise)

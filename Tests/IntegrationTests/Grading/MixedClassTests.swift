@@ -45,20 +45,6 @@ struct MixedClassTests {
     #expect(second.contains(/cy +0\/5 .*src\/cafe\/extra.py:1/), "\(second)")
   }
 
-  @Test func `grade-one takes its released options`() throws {
-    try shell("cp -r week0 class/ada")
-    _ = try lab(grade)
-    let gradebook = try Gradebook(file: course.folder.path + "/gradebook.sqlite")
-    let digest = try #require(try gradebook.submissions(week: "week0").first?.digest)
-    _ = try lab([
-      "grade-one", digest, "--gradebook", gradebook.file, "--week", "week0", "--seeds", "3", "--stage", "0A",
-      "--search", "--unsandboxed",
-    ])
-    let attempts = try gradebook.attempts(at: digest, week: "week0").map(\.attempt)
-    let conditions = try #require(attempts.first { $0.conditions.seedsPerScenario == 3 }).conditions
-    #expect(conditions.onlyStages == ["0A"] && !conditions.isSandboxed)
-  }
-
   @Test func `Submitting and grading need no Swift toolchain`() throws {
     // Only an installed lab has the engine already. This one links it for the bench, once.
     try shell("cp -r week0 class/ada")

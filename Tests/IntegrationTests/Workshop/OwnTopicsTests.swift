@@ -94,9 +94,8 @@ struct OwnTopicsTests {
       .progress, token: workshop.token(of: "ana"), body: JSONEncoder().encode(report)
     )
     .decoded(CourseUpdates.self)
-    #expect(
-      updates.settings?.contains("topics") == false && updates.settings?.contains("due: 2090-03-02") == true)
-    #expect(updates.settingsWithTopics?.contains("topics: [week0, 1A, 2A]") == true)
+    #expect(updates.settings?.contains("due: 2090-03-02") == true)
+    #expect(updates.settings?.contains("topics: [week0, 1A, 2A]") == true)
     let room = try workshop.client.send(.room, token: workshop.projectorToken).text
     #expect(room.contains("0A") && room.contains("1A"), "\(room)")
     try expectNone(

@@ -75,17 +75,13 @@ struct TopicsTests {
   }
 
   @Test(arguments: CourseCalendar.all)
-  func `Students get the same deadlines with the key and without it`(calendar: CourseCalendar) throws {
+  func `Students get the same topics and deadlines`(calendar: CourseCalendar) throws {
     let own = try schedule(calendar.settings(startingOn: Date(timeIntervalSince1970: 2e9), in: .gmt))
-    let earlier = own.settings.publicTextWithoutTopics(among: weeks)
-    #expect(!earlier.contains("topics") && !earlier.contains("week0"))
-    let topics = try #require(own.settings.topics)
-    #expect(try schedule(own.settings.publicText).settings.topics == topics)
-    for other in try [own.settings.publicText, earlier].map(schedule) {
-      #expect(other.assignmentsWithPoints.map(\.stages) == own.assignmentsWithPoints.map(\.stages))
-      #expect(other.assignmentsWithPoints.map(\.rules.due) == own.assignmentsWithPoints.map(\.rules.due))
-      #expect(CourseTotal(other).maxPoints == CourseTotal(own).maxPoints && other.settings.warnings == [])
-    }
+    let other = try schedule(own.settings.publicText)
+    #expect(try other.settings.topics == #require(own.settings.topics))
+    #expect(other.assignmentsWithPoints.map(\.stages) == own.assignmentsWithPoints.map(\.stages))
+    #expect(other.assignmentsWithPoints.map(\.rules.due) == own.assignmentsWithPoints.map(\.rules.due))
+    #expect(CourseTotal(other).maxPoints == CourseTotal(own).maxPoints && other.settings.warnings == [])
   }
 
   @Test func `Adding the list during a term prints the changed totals, and deletes nothing`() throws {

@@ -18,7 +18,7 @@ package struct DevContainer {
   /// Writes what is missing, and returns what it did. Existing files are kept.
   package func complete() throws -> Text {
     let existing = try? FileManager.default.contentsOfDirectory(atPath: folder.path)
-    try writeMissingDefinition()
+    try definition.writeMissingFiles(to: folder)
     let hasArchive = existing?.contains { $0.hasPrefix("lab") && $0.hasSuffix(".tar.gz") } ?? false
     if !hasArchive { try writeArchives() }
     return existing == nil
@@ -30,7 +30,7 @@ package struct DevContainer {
   ///
   /// Those may have been edited, so their new versions are written beside them as `NAME.new`.
   package func update() throws -> [String] {
-    try writeMissingDefinition()
+    try definition.writeMissingFiles(to: folder)
     try writeArchives()
     let changed = definition.files.filter {
       FileManager.default.contents(atPath: "\(folder.path)/\($0)") != Data($1.utf8)
@@ -46,17 +46,5 @@ package struct DevContainer {
       try archive.write(
         to: folder.appendingPathComponent(definition.archiveName(for: archive.tree.processor)))
     }
-  }
-
-  private func writeMissingDefinition() throws {
-    try definition.writeMissingFiles(to: folder)
-    // Earlier releases kept the archive out of git.
-    let name = ContainerDefinition.archiveName
-    let file = folder.appendingPathComponent(".gitignore")
-    guard let old = try? String(contentsOf: file, encoding: .utf8),
-      let line = old.split(whereSeparator: \.isNewline).first(where: { $0 == name + "*" })
-    else { return }
-    let new = old.replacingCharacters(in: line.startIndex..<line.endIndex, with: "!" + name)
-    try Data(new.utf8).write(to: file, options: .atomic)
   }
 }

@@ -1,116 +1,112 @@
 import Foundation
 import Platform
 import SharedRecords
+import Yams
+
+/// The keys of a YAML mapping with their values, in order.
+private typealias Entries = [(key: String, value: Node)]
 
 extension CourseSettings {
   /// The settings that students may see, as YAML. It is written from the values, so no comment gets out.
   public var publicText: String {
-    var lines = [
-      "course: \(Self.quoted(course))", "time_zone: \(Self.quoted(timeZone.identifier))",
-      "free_days: \(freeDays)",
-    ]
-    if let topics { lines.append("topics: [\(topics.names.joined(separator: ", "))]") }
-    // An earlier lab refuses this key, so its default is left out.
-    lines += rules.policyLines.filter { $0 != "max_penalty: 100%" }
-    if !graderVersions.isEmpty {
-      lines += ["grader_versions:"] + graderVersions.map { "  \($0): \"\($1)\"" }.sorted()
+    get throws {
+      var entries: Entries = [
+        ("course", .quoted(course)), ("time_zone", .quoted(timeZone.identifier)), ("free_days", .plain("\(freeDays)")),
+      ]
+      if let topics { entries.append(("topics", .list(topics.names))) }
+      let policy = rules.policyEntries
+      entries += policy
+      let versions: Entries = graderVersions.sorted { $0.key < $1.key }.map { ($0, .quoted("\($1)")) }
+      let ownRules: Entries = weeks.sorted { $0.key < $1.key }.map { week, own in
+        let changes = own.policyEntries.filter { entry in !policy.contains { $0 == entry } }
+        return (week, .block(changes + own.dueAndWeightEntries + own.stageEntries(withDueDates: true)))
+      }
+      let work: Entries = assignments.map { assignment in
+        let content: Entries =
+          assignment.points.map { [("points", .plain("\($0)"))] } ?? [("stages", .list(assignment.stages))]
+        return (assignment.name, .block(content + assignment.rules.dueAndWeightEntries + assignment.rules.lateEntries))
+      }
+      entries += section("grader_versions", versions) + section("weeks", ownRules) + section("assignments", work)
+      return try text(of: entries)
     }
-    if !weeks.isEmpty { lines.append("weeks:") }
-    for (week, own) in weeks.sorted(by: { $0.key < $1.key }) {
-      var body = own.policyLines.filter { !rules.policyLines.contains($0) }
-      body += own.dueAndWeightLines
-      lines += ["  \(week):"] + (body + own.stageLines(withDueDates: true)).map { "    " + $0 }
-    }
-    if !assignments.isEmpty { lines.append("assignments:") }
-    for assignment in assignments {
-      let work =
-        assignment.points.map { "points: \($0)" } ?? "stages: [\(assignment.stages.joined(separator: ", "))]"
-      let policy = assignment.rules.lateLines
-      lines +=
-        ["  \(assignment.name):"] + ([work] + assignment.rules.dueAndWeightLines + policy).map { "    " + $0 }
-    }
-    return lines.joined(separator: "\n") + "\n"
-  }
-
-  /// The same points and due dates for `lab` 0.5.0, which refuses the key `topics`.
-  package func publicTextWithoutTopics(among course: [CourseWeek]) -> String {
-    guard topics != nil else { return publicText }
-    let counted = graded(course).map(\.week)
-    var earlier = self
-    earlier.topics = nil
-    for week in course where !counted.contains(week.week) {
-      var dropped = rules
-      for stage in week.stages { dropped.stages[stage.id] = StageRules(points: 0) }
-      earlier.weeks[week.week] = week.isOptional ? nil : dropped
-    }
-    return earlier.publicText
   }
 
   /// What decides the points for the code in a week or an assignment, as YAML. Due dates and lateness are left to the platform.
-  package func autograderText(for item: GradeItem) -> String {
-    var lines = ["weeks:"]
-    for week in item.weeks {
+  package func autograderText(for item: GradeItem) throws -> String {
+    let weeks: Entries = item.weeks.map { week in
       let rules = rules(of: week)
-      let own =
-        ["bonus: \(rules.addsBonus.yesOrNo)", "feedback: \(rules.feedback.rawValue)"]
-        + (rules.seedsPerScenario.map { ["seeds: \($0)"] } ?? []) + rules.stageLines(withDueDates: false)
-      lines += ["  \(week):"] + (own + rules.languageLines).map { "    " + $0 }
+      var own: Entries = [("bonus", .yesOrNo(rules.addsBonus)), ("feedback", .plain(rules.feedback.rawValue))]
+      if let seeds = rules.seedsPerScenario { own.append(("seeds", .plain("\(seeds)"))) }
+      return (week, .block(own + rules.stageEntries(withDueDates: false) + rules.languageEntries))
     }
-    if let stages = item.scope.stages {
-      lines += ["assignments:", "  \(item.name):", "    stages: [\(stages.joined(separator: ", "))]"]
-    }
-    return lines.joined(separator: "\n") + "\n"
+    let work: Entries = item.scope.stages.map { [(item.name, .block([("stages", .list($0))]))] } ?? []
+    return try text(of: section("weeks", weeks) + section("assignments", work))
   }
 
-  private static func quoted(_ text: String) -> String {
-    "\"" + text.replacing("\\", with: "\\\\").replacing("\"", with: "\\\"").replacing("\n", with: "\\n")
-      + "\""
+  private func text(of entries: Entries) throws -> String {
+    try serialize(node: .block(entries), width: -1, allowUnicode: true)
   }
 }
 
 extension WeekRules {
-  fileprivate var dueAndWeightLines: [String] {
-    [
-      due.map { "due: \($0.formatted(.iso8601))" },
-      weight.map { "weight: \(Decimals.text(hundredths: $0.hundredths))\($0.isPercentage ? "%" : "")" },
-    ].compactMap { $0 }
+  fileprivate var dueAndWeightEntries: Entries {
+    var entries: Entries = due.map { [("due", .date($0))] } ?? []
+    if let weight {
+      entries.append(("weight", .plain(Decimals.text(hundredths: weight.hundredths) + (weight.isPercentage ? "%" : ""))))
+    }
+    return entries
   }
 
-  fileprivate var policyLines: [String] { lateLines + ["bonus: \(addsBonus.yesOrNo)"] + languageLines }
+  fileprivate var policyEntries: Entries { lateEntries + [("bonus", .yesOrNo(addsBonus))] + languageEntries }
 
-  fileprivate var languageLines: [String] {
-    programmingLanguages.map { ["programming_languages: [\($0.joined(separator: ", "))]"] } ?? []
+  fileprivate var languageEntries: Entries {
+    programmingLanguages.map { [("programming_languages", .list($0))] } ?? []
   }
 
   /// The keys that an assignment may have too.
-  fileprivate var lateLines: [String] {
-    func duration(_ seconds: Int) -> String {
-      let parts = [(seconds / 86_400, "d"), (seconds / 60 % 1_440, "min"), (seconds % 60, "s")].filter {
-        $0.0 > 0
-      }
-      return parts.isEmpty ? "0" : parts.map { "\($0) \($1)" }.joined(separator: " ")
-    }
-    return [
-      "grace: \(duration(graceSeconds))",
-      "percent_a_day: \(Decimals.text(hundredths: Int((percentADay * 100).rounded())))%",
-      "hard_stop: \(hardStopSeconds.map(duration) ?? "never")", "counts: \(counts.rawValue)",
-      "max_penalty: \(Decimals.text(hundredths: Int((maxPenaltyPercent * 100).rounded())))%",
-      "teams: \(allowsTeams.yesOrNo)",
-    ] + (maxFreeDays.map { ["max_free_days: \($0)"] } ?? [])
+  fileprivate var lateEntries: Entries {
+    var entries: Entries = [
+      ("grace", .duration(graceSeconds)), ("percent_a_day", .percentage(percentADay)),
+      ("hard_stop", hardStopSeconds.map(Node.duration) ?? .plain("never")), ("counts", .plain(counts.rawValue)),
+      ("max_penalty", .percentage(maxPenaltyPercent)), ("teams", .yesOrNo(allowsTeams)),
+    ]
+    if let maxFreeDays { entries.append(("max_free_days", .plain("\(maxFreeDays)"))) }
+    return entries
   }
 
-  fileprivate func stageLines(withDueDates: Bool) -> [String] {
-    let lines = stages.sorted { $0.key < $1.key }.flatMap { id, stage in
-      let values = [
-        stage.points.map { "points: \($0)" }, stage.isRequired.map { "required: \($0.yesOrNo)" },
-        stage.due.flatMap { withDueDates ? "due: \($0.formatted(.iso8601))" : nil },
-      ]
-      return ["  \(id):"] + values.compactMap { $0.map { "    " + $0 } }
+  fileprivate func stageEntries(withDueDates: Bool) -> Entries {
+    let own: Entries = stages.sorted { $0.key < $1.key }.map { id, stage in
+      var entries: Entries = stage.points.map { [("points", .plain("\($0)"))] } ?? []
+      if let isRequired = stage.isRequired { entries.append(("required", .yesOrNo(isRequired))) }
+      if let due = stage.due, withDueDates { entries.append(("due", .date(due))) }
+      return (id, .block(entries))
     }
-    return lines.isEmpty ? [] : ["stages:"] + lines
+    return section("stages", own)
   }
 }
 
-extension Bool {
-  fileprivate var yesOrNo: String { self ? "yes" : "no" }
+/// A key with its entries below it, or nothing if there are none.
+private func section(_ key: String, _ entries: Entries) -> Entries {
+  entries.isEmpty ? [] : [(key, .block(entries))]
+}
+
+extension Node {
+  fileprivate static func plain(_ text: String) -> Node { Node(text, .implicit, .plain) }
+  fileprivate static func quoted(_ text: String) -> Node { Node(text, .implicit, .doubleQuoted) }
+  fileprivate static func list(_ names: [String]) -> Node { Node(names.map(plain), .implicit, .flow) }
+  fileprivate static func yesOrNo(_ isSet: Bool) -> Node { plain(isSet ? "yes" : "no") }
+  fileprivate static func date(_ date: Date) -> Node { plain(date.formatted(.iso8601)) }
+
+  fileprivate static func block(_ entries: Entries) -> Node {
+    entries.isEmpty ? plain("") : Node(entries.map { (plain($0.key), $0.value) }, .implicit, .block)
+  }
+
+  fileprivate static func percentage(_ percent: Double) -> Node {
+    plain(Decimals.text(hundredths: Int((percent * 100).rounded())) + "%")
+  }
+
+  fileprivate static func duration(_ seconds: Int) -> Node {
+    let parts = [(seconds / 86_400, "d"), (seconds / 60 % 1_440, "min"), (seconds % 60, "s")].filter { $0.0 > 0 }
+    return plain(parts.isEmpty ? "0" : parts.map { "\($0) \($1)" }.joined(separator: " "))
+  }
 }

@@ -40,9 +40,9 @@ public struct ClusterState: Codable, Sendable {
   public let messagesASecond: Int
   public let messages: [Chronicle.Message]
   public let history: HistorySummary
-  /// For the page; a cluster that an older `lab` started sends neither.
-  public let pageOperations: [String]?
-  public let writeConfirmation: Text?
+  /// For the page.
+  public let pageOperations: [String]
+  public let writeConfirmation: Text
 }
 
 extension LiveCluster {

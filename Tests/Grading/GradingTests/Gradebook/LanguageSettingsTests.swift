@@ -17,7 +17,7 @@ struct LanguageSettingsTests {
     let settings = try read(
       "programming_languages: Swift\nweeks:\n  week1:\n    programming_languages: [python]\n")
     #expect(try read(settings.publicText).languages(of: Week.week0.suite).map(\.id) == ["swift"])
-    for text in [settings.publicText, settings.autograderText(for: SampleClass.week1)] {
+    for text in try [settings.publicText, settings.autograderText(for: SampleClass.week1)] {
       #expect(try read(text).languages(of: Suites.week1).map(\.id) == ["python"])
     }
   }

@@ -17,7 +17,8 @@ struct ServerSettingsTests {
   @Test func `The server's keys have defaults, and are not given to students`() throws {
     let (plain, set) = try (read(""), read("results: at_once\nsubmissions_per_hour: 1000"))
     #expect(plain.results == nil && plain.submissionsPerHour == 6)
-    #expect(set.submissionsPerHour == 1_000 && set.publicText == plain.publicText)
+    #expect(set.submissionsPerHour == 1_000)
+    #expect(try set.publicText == plain.publicText)
   }
 
   @Test(arguments: [

@@ -140,7 +140,7 @@ struct StudentArchiveTests {
     let course = try Scratch.folder()
     let archive = try InstalledLab.archive()
     let before =
-      "mkdir .devcontainer && ln -s \(archive.path) .devcontainer/ && printf 'mine\\nlab.tar.gz*\\n' > .devcontainer/.gitignore"
+      "mkdir .devcontainer && ln -s \(archive.path) .devcontainer/ && printf 'mine\\n!lab.tar.gz\\n' > .devcontainer/.gitignore"
     let said = try InstalledLab.shell(
       before + " && lab start week1 --devcontainer", with: InstalledLab.student(), in: course)
     #expect(said.status == 0, "\(said.errors)")
