@@ -1,4 +1,5 @@
 import GRDB
+import SharedRecords
 
 /// The schema's history. The list only grows.
 enum Migrations {
@@ -93,7 +94,24 @@ enum Migrations {
       }
     }
     migrator.registerMigration("8 places and source history", migrate: addPlacesAndSourceHistory)
+    migrator.registerMigration("9 requirement ids in old failures", migrate: identifyOldFailures)
     return migrator
+  }
+
+  @Sendable private static func identifyOldFailures(_ database: Database) throws {
+    let weeks = ["failure": "week", "scenarioResult": "(SELECT week FROM run WHERE run.id = scenarioResult.run)"]
+    for (table, week) in weeks {
+      let query: String = """
+        SELECT id, \(week), message FROM \(table)
+        WHERE requirementID IS NULL AND outcome = 'failed' AND message NOT NULL
+        """
+      for row in try Row.fetchAll(database, sql: query) {
+        guard let failure = try OldFailure(message: row[2], week: row[1]) else { continue }
+        try database.execute(
+          sql: "UPDATE \(table) SET message = ?, requirementID = ? WHERE id = ?",
+          arguments: [failure.message, failure.requirementID, row[0] as Int64])
+      }
+    }
   }
 
   @Sendable private static func addPlacesAndSourceHistory(_ database: Database) throws {

@@ -65,7 +65,7 @@ public struct FailureRecord: Sendable, Equatable {
   public var nodeCount: Int
   public var outcome: String
   public var message: Text
-  /// The id of the requirement that was violated; nil for other outcomes, and in records of earlier releases.
+  /// The id of the requirement that was violated; nil for other outcomes. An `OldFailure` may have several.
   public var requirementID: String?
   public var sourceDigest: String
   public var createdMilliseconds: Int

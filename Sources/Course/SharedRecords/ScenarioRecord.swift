@@ -15,7 +15,7 @@ public struct ScenarioRecord: Sendable, Equatable, Codable {
   public var message: Text? { englishMessage.map { Text(stored: $0, template: messageTemplate) } }
   package var englishMessage: String?
   package var messageTemplate: String?
-  /// The id of the requirement that was violated; nil for other outcomes, and in records of earlier releases.
+  /// The id of the requirement that was violated; nil for other outcomes. An `OldFailure` may have several.
   public var requirementID: String?
   public var virtualMilliseconds: Int
   public var wallMilliseconds: Int

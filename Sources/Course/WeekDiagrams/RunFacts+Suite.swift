@@ -14,6 +14,9 @@ extension RunFacts {
       seed: seed,
       alterations: alterations,
       result: result)
-    propertyId = result.violation.map { PropertyNames.of(week: suite.week).id(of: $0.property) }
+    propertyId = result.violation.map { violation in
+      // Related requirements share a title, and the first of them gives the property its id.
+      suite.requirements.first { $0.title.english == violation.property }?.id ?? violation.property
+    }
   }
 }

@@ -1,5 +1,6 @@
 import Foundation
 import Platform
+import SharedRecords
 
 /// A finished attempt with all that it rests on, as a file that one machine writes and another merges.
 public struct AttemptFile: Sendable, Equatable, Codable {
@@ -53,6 +54,13 @@ public struct AttemptFile: Sendable, Equatable, Codable {
     }
     do { self = try JSONDecoder().decode(AttemptFile.self, from: data) } catch {
       throw GradebookError.refused("\(name) is damaged; grade its submission again.")
+    }
+    for (index, score) in attempt.scores.enumerated() where score.requirementID == nil && score.outcome == "failed" {
+      guard let failure = try OldFailure(message: score.englishMessage ?? "", week: attempt.attempt.week) else {
+        continue
+      }
+      attempt.scores[index].englishMessage = failure.message
+      attempt.scores[index].requirementID = failure.requirementID
     }
   }
 }

@@ -75,6 +75,7 @@ enum GradebookSchema {
       try protect("renaming", in: database)
     }
     migrator.registerMigration("gradebook 11", migrate: addBases)
+    migrator.registerMigration("gradebook 12", migrate: identifyOldFailures)
     return migrator
   }
 

@@ -56,7 +56,7 @@ struct DiagnoseCommand: ParsableCommand {
     Screen.say(
       "\(count) \(count == 1 ? "scenario fails" : "scenarios fail"). Mutants that fail in the same "
         + "way:\n")
-    let found = bugs.likest(signature, requirements: suite.requirements).prefix(5)
+    let found = bugs.likest(signature).prefix(5)
     for likeness in found { Screen.say(verbatim: Self.lines(likeness)) }
     if found.isEmpty {
       Screen.say("  none of the \(bugs.bugs.count) known mutants")

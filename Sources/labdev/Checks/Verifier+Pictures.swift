@@ -78,9 +78,7 @@ extension Verifier {
     return try propertyID(redrawn(present.trace, suite, runner)) == propertyID(present.trace)
   }
 
-  private func propertyID(_ trace: FailureTrace?) -> String? {
-    trace.map { PropertyNames.of(week: $0.picture.facts.week).id(of: $0.picture.facts.property.english) }
-  }
+  private func propertyID(_ trace: FailureTrace?) -> String? { trace?.picture.facts.propertyId }
 
   /// The same run as it goes now; nil if there is no such scenario.
   private func redrawn(_ trace: FailureTrace, _ suite: Suite, _ runner: SuiteRunner) throws -> FailureTrace? {

@@ -2,6 +2,7 @@ import Checkers
 import Curriculum
 import Foundation
 import Languages
+import SharedRecords
 import TestSupport
 import Testing
 import Weeks
@@ -36,24 +37,41 @@ struct RequirementListTests {
     }
   }
 
-  @Test func `Every requirement has an id of its own, a stage, and a title in the table of properties`() {
+  @Test func `Every requirement has an id of its own and a stage`() {
     for suite in Suites.all {
       #expect(Set(suite.requirements.map(\.id)).count == suite.requirements.count, "\(suite.week)")
       for requirement in ownRequirements(of: suite) {
-        for id in [requirement.id, PropertyNames.of(week: suite.week).id(of: requirement.title.english)] {
-          #expect(id.wholeMatch(of: /[a-z0-9-]+/) != nil, "\(id)")
-        }
+        #expect(requirement.id.wholeMatch(of: /[a-z0-9-]+/) != nil, "\(requirement.id)")
         #expect(suite.stages.contains { $0.id == requirement.stage }, "\(requirement.id)")
       }
     }
   }
 
-  @Test("a message with a property's earlier name is recognised")
-  func earlierNames() {
-    let names = PropertyNames(table: "id\tname\nx\tNo progress: new\tNo progress: old\toldest\n")
-    #expect(names.updated("No progress: old: n1 waits") == "No progress: new: n1 waits")
-    #expect(names.updated("older: n1 waits") == "older: n1 waits")
-    #expect(["No progress: new", "oldest", "other"].map(names.id(of:)) == ["x", "x", "other"])
+  @Test func `An old failure gets its requirements' ids and its property's later name`() throws {
+    let renamed = try #require(try OldFailure(message: "One vote a term: n1 voted twice", week: "week1"))
+    #expect(renamed.message == "One vote per term: n1 voted twice" && renamed.requirementID == "one-vote-per-term")
+    let shared = try OldFailure(message: "No progress: no leader: n1 waits", week: "week1")
+    let titles = Suites.week1.requirements.cited(by: shared?.requirementID).map(\.title.english)
+    #expect(titles == ["No progress: no leader", "No progress: no leader"])
+    #expect(try OldFailure(message: "One vote a term: n1 voted twice", week: "week2") == nil)
+  }
+
+  @Test func `Every id in the table of old properties is a requirement`() throws {
+    let file = LabProcess.repository.appendingPathComponent("Labs/Messages/old-properties.tsv")
+    for line in try String(contentsOf: file, encoding: .utf8).split(separator: "\n").dropFirst() {
+      let cells = line.split(separator: "\t").map(String.init)
+      let requirements = try #require(Suites.all.first { $0.week == cells[0] }).requirements
+      #expect(requirements.cited(by: cells[1]).count == cells[1].split(separator: " ").count, "\(line)")
+    }
+  }
+
+  @Test func TEMPORARY() throws {
+    for suite in Suites.all {
+      for line in try String(contentsOfFile: "/tmp/w/oldprops/\(suite.week).tsv", encoding: .utf8).split(separator: "\n").dropFirst() {
+        let cells = line.split(separator: "\t").map(String.init)
+        #expect(suite.requirements.first { $0.title.english == cells[1] }?.id == cells[0])
+      }
+    }
   }
 
   @Test("a rule is a sentence or two that fit three lines of a terminal")

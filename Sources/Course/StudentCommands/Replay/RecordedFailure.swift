@@ -43,8 +43,8 @@ package struct RecordedFailure {
     seed = record.seed
     sourceDigest = record.sourceDigest
     outcome = Outcome(rawValue: record.outcome) ?? .failed
-    message = shrunk?.verdict ?? record.currentMessage(week: week.week) ?? ""
-    requirements = record.violated(among: week.requirements, week: week.week).map(\.id)
+    message = shrunk?.verdict ?? record.message
+    requirements = week.requirements.cited(by: record.requirementID).map(\.id)
     alterations = shrunk?.alterations ?? .none
     isShrinkingUnfinished = shrunk?.isUnfinished == true
   }

@@ -20,7 +20,7 @@ public struct FailureSignature: Codable, Sendable, Equatable {
   public init(_ scores: [ScenarioRecord]) {
     for score in scores where score.seedsRun > 0 {
       add(
-        score.scenario, score.outcome, score.requirementID ?? score.legacyPropertyName,
+        score.scenario, score.outcome, score.requirementID,
         failed: score.seedsFailed, run: score.seedsRun)
     }
   }
@@ -63,16 +63,7 @@ public struct FailureSignature: Codable, Sendable, Equatable {
   {
     guard Self.tells(Outcome(rawValue: outcome)) else { return }
     failures[scenario] = Failure(
-      ways: [Self.way(outcome: outcome, property: property)], failed: max(1, failed), run: max(1, run))
-  }
-
-  /// The signature with the properties' stable ids instead of their names.
-  func identified(by names: PropertyNames) -> FailureSignature {
-    var signature = self
-    for (scenario, failure) in failures {
-      signature.failures[scenario]?.ways = failure.ways.map(names.id(of:)).sorted()
-    }
-    return signature
+      ways: Self.way(outcome: outcome, property: property).split(separator: " ").map(String.init).sorted(), failed: max(1, failed), run: max(1, run))
   }
 
   private static let mostRuns = 8

@@ -1,7 +1,5 @@
 import Builds
-import Checkers
 import CourseFolder
-import Curriculum
 import Foundation
 import LabKit
 import Platform
@@ -36,16 +34,11 @@ public struct PlantedBugs: Codable, Sendable, Equatable {
   /// In the order of their names.
   public private(set) var bugs: [Bug] = []
 
-  private var names = PropertyNames()
-
-  private enum CodingKeys: CodingKey { case schema, bugs }
-
   public init() {}
 
   /// Reads the file in a folder of patches; nothing is known if there is none.
   public init(in folder: URL) throws {
     let file = folder.appendingPathComponent(Self.fileName)
-    defer { names = PropertyNames.of(week: folder.lastPathComponent) }
     guard let data = try? Data(contentsOf: file) else { return }
     do { self = try JSONDecoder().decode(Self.self, from: data) } catch {
       throw LabError(
@@ -63,8 +56,6 @@ public struct PlantedBugs: Codable, Sendable, Equatable {
   }
 
   public mutating func put(_ bug: Bug) {
-    var bug = bug
-    bug.signature = bug.signature.identified(by: names)
     bugs.removeAll { $0.name == bug.name }
     bugs.insert(bug, at: bugs.firstIndex { $0.name > bug.name } ?? bugs.endIndex)
   }
@@ -94,25 +85,11 @@ public struct PlantedBugs: Codable, Sendable, Equatable {
     var degree: Double { Double(common) / Double(of + besides.count) }
   }
 
-  /// Earlier releases did not distinguish requirements that share a title, nor those about progress.
-  package func earlierWays(of requirement: Requirement) -> [String] {
-    [names.id(of: requirement.title.english)] + (requirement.kind == .progress ? ["No progress"] : [])
-  }
-
   /// The bugs that fail most like something, the likest first.
-  ///
-  /// - Parameter requirements: The week's, to match their ids with signatures and records of earlier releases.
-  public func likest(_ signature: FailureSignature, requirements: [Requirement]) -> [Likeness] {
-    let earlier = Dictionary(requirements.map { ($0.id, earlierWays(of: $0)) }, uniquingKeysWith: +)
-    func covers(_ ways: [String], _ others: [String]) -> Bool {
-      others.flatMap { [$0] + earlier[$0, default: []] }.contains(where: ways.contains)
-    }
-    let signature = signature.identified(by: names)
-    return bugs.map { (bug: Bug) -> Likeness in
-      let known = bug.signature.identified(by: names)
+  public func likest(_ signature: FailureSignature) -> [Likeness] {
+    bugs.map { (bug: Bug) -> Likeness in
       let common = signature.failures.count { scenario, failure in
-        known.failures[scenario].map { covers($0.ways, failure.ways) || covers(failure.ways, $0.ways) }
-          ?? false
+        bug.signature.failures[scenario]?.ways.contains(where: failure.ways.contains) ?? false
       }
       let besides = bug.signature.failures.filter { scenario, failure in
         signature.failures[scenario] == nil && 2 * failure.failed > failure.run

@@ -124,7 +124,7 @@ public struct StudentFeedback: Sendable, Equatable {
     of score: ScenarioRecord, _ feedback: Feedback, week: CourseWeek
   ) -> Text {
     let outcome = Outcome(rawValue: score.outcome)?.words ?? Text(verbatim: score.outcome)
-    guard let message = score.currentMessage(week: week.week), !message.isEmpty else {
+    guard let message = score.message, !message.isEmpty else {
       return outcome
     }
     // A limit's message says nothing about the hidden runs.
@@ -132,10 +132,8 @@ public struct StudentFeedback: Sendable, Equatable {
       return message
     }
     guard score.outcome == "failed" else { return outcome }
-    let violated = score.violated(among: week.requirements, week: week.week)
-    guard let title = violated.first?.title else {
-      return score.legacyPropertyName.map { Text(verbatim: $0) } ?? outcome
-    }
+    let violated = week.requirements.cited(by: score.requirementID)
+    guard let title = violated.first?.title else { return outcome }
     return "\(title): \(violated.map(\.sentence).joined(by: " "))"
   }
 

@@ -41,7 +41,7 @@ struct AnonymousExample {
       return AnonymousExample(score: failure.score, message: trace.message, picture: trace.picture)
     }
     for failure in candidates {
-      guard let message = failure.score.currentMessage(week: failure.week),
+      guard let message = failure.score.message,
         isAnonymous(message.values, in: failure)
       else { continue }
       return AnonymousExample(score: failure.score, message: message, picture: nil)

@@ -36,7 +36,7 @@ struct BrokenRequirement {
         let week = piece.part.week
         let known = grades.schedule.course.first { $0.week == week }?.requirements ?? []
         for score in piece.grade.scores(among: scores) where score.outcome != Outcome.passed.rawValue {
-          let violated = score.violated(among: known, week: week)
+          let violated = known.cited(by: score.requirementID)
           guard !violated.isEmpty else { continue }
           let attempt = piece.grade.stages.first { $0.id == score.stage }?.attempt
           found[[week] + violated.map(\.id), default: BrokenRequirement(requirements: violated)].failures

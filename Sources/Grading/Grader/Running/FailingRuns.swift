@@ -60,7 +60,7 @@ public struct FailingRuns {
     let first = SuiteRunner(
       program: program, baseSeed: seed,
       mode: .diagnosis(isSandboxed: bench.isSandboxed, limits: limits).sequential)
-    let violated = score.violated(among: bench.suite.requirements, week: bench.suite.week)
+    let violated = bench.suite.requirements.cited(by: score.requirementID)
     let end = SuspendingClock.now + Self.patience * language.processorTimeFactor
     for number in 0..<Self.mostTries where SuspendingClock.now < end {
       let runner = first.seeded(scenario.seed(number, like: seed))

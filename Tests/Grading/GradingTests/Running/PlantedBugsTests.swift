@@ -26,7 +26,8 @@ struct PlantedBugsTests {
         ScenarioRecord(
           stage: "1A", scenario: scenario, title: "", outcome: broken == nil ? "passed" : "failed", points: 0,
           maxPoints: 1, seedsRun: 1, seedsFailed: broken == nil ? 0 : 1, failingSeed: nil,
-          message: broken.map { "\($0): n1 and n\(scenario.count)" }, virtualMilliseconds: 0,
+          message: broken.map { "\($0): n1 and n\(scenario.count)" },
+          requirementID: broken?.lowercased().replacing(" ", with: "-"), virtualMilliseconds: 0,
           wallMilliseconds: 0)
       })
   }
@@ -42,7 +43,7 @@ struct PlantedBugsTests {
       try PlantedBugs.Bug(
         patch("otherwise", "Another way."), signature(all.mapValues { $0 == nil ? nil : "Votes" })))
     bugs.put(try PlantedBugs.Bug(patch("half", "Half."), signature(["a": "Log matching"])))
-    let found = bugs.likest(signature(all), requirements: [])
+    let found = bugs.likest(signature(all))
     #expect(found.map(\.bug.name) == ["same", "more", "half"])
     #expect(found.map(\.common) == [3, 3, 1])
     #expect(found.map(\.of) == [3, 3, 3])
@@ -50,32 +51,25 @@ struct PlantedBugsTests {
     #expect(found[0].bug.words == "The same bug.")
   }
 
-  @Test func `Requirement ids match the names in older signatures, whatever the message says`() throws {
-    let requirements: [Requirement] = [
-      Requirement("vote-saved", stage: "1A", title: "Votes", sentence: ""),
-      Requirement("no-leader", stage: "1A", kind: .progress, title: "No progress: no leader", sentence: ""),
-    ]
+  @Test func `An old failure matches each requirement that had its name`() throws {
     var bugs = PlantedBugs()
-    bugs.put(try PlantedBugs.Bug(patch("vote-saved", "One."), signature(["a": "Votes"])))
-    bugs.put(try PlantedBugs.Bug(patch("no-leader", "Two."), signature(["a": "No progress"])))
-    for id in requirements.map(\.id) {
-      let score = ScenarioRecord(
-        stage: "1A", scenario: "a", title: "", outcome: "failed", points: 0, maxPoints: 1, seedsRun: 1,
-        seedsFailed: 1, failingSeed: nil, message: "Reworded: n1", requirementID: id, virtualMilliseconds: 0,
-        wallMilliseconds: 0)
-      #expect(bugs.likest(FailureSignature([score]), requirements: requirements).map(\.bug.name) == [id])
-    }
+    for id in ["one", "two", "three"] { bugs.put(try PlantedBugs.Bug(patch(id, "A bug."), signature(["a": id]))) }
+    let score = ScenarioRecord(
+      stage: "1A", scenario: "a", title: "", outcome: "failed", points: 0, maxPoints: 1, seedsRun: 1,
+      seedsFailed: 1, failingSeed: nil, message: "Name: n1", requirementID: "one two", virtualMilliseconds: 0,
+      wallMilliseconds: 0)
+    #expect(bugs.likest(FailureSignature([score])).map(\.bug.name) == ["one", "two"])
   }
 
   @Test func `Every way in the stored signatures is an outcome or a current requirement`() throws {
     for suite in Suites.all {
       let bugs = try PlantedBugs(
         in: SolutionCourse.repository().appendingPathComponent("Tests/Mutants/\(suite.week)"))
-      let known = Set(suite.requirements.flatMap { [$0.id] + bugs.earlierWays(of: $0) })
+      let known = Set(suite.requirements.map(\.id))
       let ways = bugs.bugs.flatMap(\.signature.failures.values).flatMap(\.ways).filter {
         Outcome(rawValue: $0) == nil
       }
-      #expect(Set(ways.map(PropertyNames.of(week: suite.week).id(of:))).subtracting(known) == [])
+      #expect(Set(ways).subtracting(known) == [])
     }
   }
 
