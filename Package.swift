@@ -9,6 +9,9 @@ import PackageDescription
 // -Osize for the others saves only about a twentieth of the build, and slows `lab check-history` by up to a fifth.
 let unoptimised: [SwiftSetting] = [.unsafeFlags(["-Onone"], .when(configuration: .release))]
 
+// Unoptimised code is about three times as large. These modules would make the students' wheel exceed 50 MB.
+let optimisedForSize: [SwiftSetting] = [.unsafeFlags(["-Osize"], .when(configuration: .release))]
+
 // For `swift test`, which uses a debug build. Its slowest tests spend their time in these targets: optimising makes
 // `LinearizabilityOracleTests/register` 8 times as fast, and `ExperimentTests` 2.8 times.
 let optimisedInDebug: [SwiftSetting] = [
@@ -89,7 +92,7 @@ let explanation: [Target] = [
   module("Explanation/Diagnosis", ["Checkers", "LabKit", "Localization", "Runner", "TerminalOutput"]),
   module(
     "Explanation/Stories", ["Checkers", "Diagnosis", "HTMLPages", "LabKit", "Runner", "TerminalOutput"],
-    settings: unoptimised),
+    settings: optimisedForSize),
 ]
 
 // A module per week, so that they compile in parallel and cannot depend on each other.
@@ -155,15 +158,16 @@ let course: [Target] = [
   module(
     "Course/StudentCommands",
     [
-      "Builds", "Checkers", "CourseFiles", "CourseFolder", "Curriculum", "Diagnosis", "Histories", "LabKit",
-      "Languages", "Localization", "ModelChecker", "Platform", "ProgressDatabase", "Runner", "Settings",
-      "SharedRecords", "Shrinking", "Stories", "Submissions", "TerminalOutput", "TestReports", "WeekDiagrams",
-    ], settings: unoptimised),
+      "Builds", "Charts", "Checkers", "CourseFiles", "CourseFolder", "Curriculum", "Diagnosis", "Exercises",
+      "Histories", "LabKit", "Languages", "Localization", "ModelChecker", "Platform", "ProgressDatabase",
+      "Projects", "Runner", "Settings", "SharedRecords", "Shrinking", "Stories", "Submissions",
+      "TerminalOutput", "TestReports", "WeekDiagrams",
+    ], settings: optimisedForSize),
   module(
     "Course/TestReports",
     [
-      "Checkers", "Curriculum", "Languages", "Localization", "Platform", "ProgressDatabase", "Runner",
-      "SharedRecords", "Shrinking", "Stories", "TerminalOutput",
+      "Checkers", "Curriculum", "Languages", "Platform", "ProgressDatabase", "Runner", "SharedRecords",
+      "Shrinking", "Stories", "TerminalOutput",
     ], settings: unoptimised),
   module(
     "Course/ProgressDatabase", ["GRDB", "Localization", "Platform", "SQLiteSupport", "SharedRecords"],
@@ -174,10 +178,10 @@ let course: [Target] = [
   module(
     "Course/Submissions",
     [
-      "CZlib", "CourseFiles", "CourseFolder", "Curriculum", "Languages", "Localization", "Platform",
+      "Archives", "CourseFiles", "CourseFolder", "Curriculum", "Languages", "Localization", "Platform",
       "SharedRecords",
     ]),
-  module("Course/SharedRecords", ["Localization"]),
+  module("Course/SharedRecords", ["CourseFiles", "Localization"]),
   module("Course/Charts", ["HTMLPages", "Localization", "Runner", "TerminalOutput"], settings: unoptimised),
   module(
     "Course/WeekDiagrams",
@@ -189,21 +193,39 @@ let course: [Target] = [
   module(
     "Course/Projects",
     [
-      "Checkers", "Cluster", "CourseFolder", "Curriculum", "Diagnosis", "HTTPSupport", "LabKit", "Languages",
+      "Checkers", "Cluster", "CourseFolder", "Curriculum", "HTTPSupport", "LabKit", "Languages",
       "Localization", "Platform", "Runner", "TerminalOutput", "Workloads",
     ]),
   module(
+    "Course/Exercises",
+    [
+      "Checkers", "CourseFolder", "Curriculum", "Diagnosis", "LabKit", "Languages", "Localization",
+      "Platform", "Projects", "Runner", "TerminalOutput", "Workloads",
+    ]),
+  module(
+    "Course/Demonstrations",
+    [
+      "Builds", "CourseFolder", "Curriculum", "Languages", "Platform", "ProgressDatabase", "Runner",
+      "SharedRecords", "StudentCommands", "Submissions", "TerminalOutput", "TestReports", "Verification",
+    ], settings: unoptimised),
+  module(
+    "Course/KnownBugs",
+    [
+      "Builds", "CourseFolder", "Curriculum", "LabKit", "Languages", "Platform", "Runner", "SharedRecords",
+      "TerminalOutput",
+    ], settings: unoptimised),
+  module(
     "Course/Verification",
     [
-      "Builds", "Checkers", "CourseFolder", "Curriculum", "LabKit", "Languages", "Localization", "Platform",
-      "ProgressDatabase", "Projects", "Runner", "SharedRecords", "StudentCommands", "Submissions",
-      "TerminalOutput", "TestReports",
+      "Builds", "Checkers", "CourseFolder", "Curriculum", "Exercises", "LabKit", "Languages", "Localization",
+      "Platform", "ProgressDatabase", "Runner", "StudentCommands", "Submissions", "TerminalOutput",
+      "TestReports",
     ], settings: unoptimised),
   module(
     "Course/Distribution",
     [
-      "Builds", "CourseFiles", "CourseFolder", "Curriculum", "HTMLPages", "Languages", "Localization",
-      "Platform", "ProgressDatabase", "Submissions", "TerminalOutput", "WeekDiagrams",
+      "Archives", "Builds", "CourseFiles", "CourseFolder", "Curriculum", "HTMLPages", "Languages",
+      "Localization", "Platform", "ProgressDatabase", "TerminalOutput", "WeekDiagrams",
     ], settings: unoptimised),
 ]
 
@@ -214,7 +236,8 @@ let grading: [Target] = [
   module(
     "Grading/GradePolicy",
     ["GradebookDatabase", "Languages", "Localization", "Platform", "Settings", "SharedRecords"]),
-  module("Grading/Rosters", ["CExpat", "GradebookDatabase", "Platform", "Settings", "Submissions"]),
+  module(
+    "Grading/Rosters", ["Archives", "CExpat", "GradebookDatabase", "Platform", "Settings", "Submissions"]),
   module(
     "Grading/Intake",
     [
@@ -231,11 +254,22 @@ let grading: [Target] = [
   module(
     "Grading/Exports",
     [
-      "Builds", "Checkers", "CourseFolder", "Curriculum", "Decisions", "Diagnosis", "Distribution",
-      "GradePolicy",
+      "Archives", "Builds", "Checkers", "CourseFolder", "Curriculum", "Decisions", "Diagnosis", "GradePolicy",
       "GradebookDatabase", "HTMLPages", "Intake", "Languages", "Localization", "Platform", "Rosters",
       "Runner", "Settings", "SharedRecords", "Stories", "Submissions", "TerminalOutput", "TestReports",
     ]),
+  module(
+    "Grading/GradebookScreens",
+    [
+      "Decisions", "Exports", "GradePolicy", "GradebookDatabase", "Intake", "Platform", "Runner", "Settings",
+      "SharedRecords", "TerminalOutput",
+    ]),
+  module(
+    "Grading/Autograder",
+    [
+      "Curriculum", "Decisions", "Distribution", "Exports", "GradebookDatabase", "Intake", "Languages",
+      "Platform", "Settings", "SharedRecords", "TerminalOutput",
+    ], settings: unoptimised),
   module(
     "Grading/Grader",
     [
@@ -261,7 +295,7 @@ let live: [Target] = [
       "Checkers", "CourseFiles", "HTMLPages", "HTTPSupport", "HeapModule", "Histories", "Kafka", "LabKit",
       "Localization", "NIOCore", "NIOHTTP1", "NIOPosix", "Platform", "Runner", "TerminalOutput",
     ]),
-  module("Live/Kafka", ["CZlib", "HTTPSupport", "NIOCore"]),
+  module("Live/Kafka", ["Archives", "HTTPSupport", "NIOCore"]),
 ]
 
 let workshop: [Target] = [
@@ -269,8 +303,9 @@ let workshop: [Target] = [
   module(
     "Workshop/WorkshopClient",
     [
-      "CourseFolder", "Curriculum", "Languages", "Localization", "Platform", "ProgressDatabase", "Runner",
-      "Settings", "StudentCommands", "Submissions", "TerminalOutput", "TestReports", "WorkshopAPI",
+      "Builds", "CourseFolder", "Curriculum", "Exercises", "Languages", "Localization", "Platform",
+      "ProgressDatabase", "Projects", "Runner", "Settings", "StudentCommands", "Submissions",
+      "TerminalOutput", "TestReports", "WorkshopAPI",
     ], settings: unoptimised),
   module(
     "Workshop/WorkshopServer",
@@ -293,7 +328,8 @@ let support: [Target] = [
   module("Support/Localization", []),
   module("Support/TerminalOutput", ["CourseFiles", "Localization", "Platform"]),
   module("Support/HTMLPages", ["CourseFiles", "Localization", "Platform"]),
-  module("Support/SQLiteSupport", ["CZlib", "GRDB", "Localization"]),
+  module("Support/Archives", ["CZlib", "Platform"]),
+  module("Support/SQLiteSupport", ["Archives", "GRDB", "Localization"]),
   module("Support/SQLiteURIs", []),
   module("Support/HTTPSupport", ["Localization", "NIOCore", "NIOHTTP1", "NIOPosix"]),
   .target(
@@ -322,7 +358,7 @@ let testTargets: [Target] = [
   testHelpers(
     "Support/TestSupport",
     [
-      "Checkers", "CourseFiles", "CourseFolder", "Curriculum", "Decisions", "Diagnosis", "GRDB",
+      "Archives", "Checkers", "CourseFiles", "CourseFolder", "Curriculum", "Decisions", "Diagnosis", "GRDB",
       "GradePolicy", "GradebookDatabase", "Grader", "Intake", "LabKit", "Languages", "Localization",
       "Platform", "Rosters", "Runner", "Settings", "SharedRecords", "Stories", "Submissions",
       "TerminalOutput", "WeekDiagrams", "Weeks",
@@ -346,11 +382,10 @@ let testTargets: [Target] = [
   tests(
     "Course/CourseTests",
     [
-      "Builds", "Charts", "Checkers", "CourseFolder", "Curriculum", "Diagnosis", "Distribution", "GRDB",
-      "LabKit", "Languages", "Localization", "Platform", "ProgressDatabase", "Projects", "Runner",
+      "Builds", "Charts", "Checkers", "CourseFolder", "Curriculum", "Diagnosis", "Distribution", "Exercises",
+      "GRDB", "LabKit", "Languages", "Localization", "Platform", "ProgressDatabase", "Projects", "Runner",
       "SQLiteSupport", "SharedRecords", "Stories", "StudentCommands", "TerminalOutput", "TestReports",
-      "TestSupport", "Verification",
-      "WeekDiagrams", "Weeks",
+      "TestSupport", "Verification", "WeekDiagrams", "Weeks",
     ]),
   tests(
     "Weeks/WeeksTests",
@@ -361,10 +396,10 @@ let testTargets: [Target] = [
   tests(
     "Grading/GradingTests",
     [
-      "Builds", "CZlib", "Checkers", "CourseFolder", "Curriculum", "Decisions", "Exports", "GRDB",
-      "GradePolicy", "GradebookDatabase", "Grader", "Intake", "LabKit", "Languages", "Localization",
-      "Platform", "ProgressDatabase", "Rosters", "Runner", "SQLiteSupport", "Settings", "SharedRecords",
-      "Submissions", "TestSupport", "Verification", "Weeks",
+      "Archives", "Builds", "CZlib", "Checkers", "CourseFolder", "Curriculum", "Decisions", "Exports", "GRDB",
+      "GradePolicy", "GradebookDatabase", "Grader", "Intake", "KnownBugs", "LabKit", "Languages",
+      "Localization", "Platform", "ProgressDatabase", "Rosters", "Runner", "SQLiteSupport", "Settings",
+      "SharedRecords", "Submissions", "TestSupport", "Weeks",
     ]),
   tests(
     "Live/ClusterTests",
@@ -403,12 +438,11 @@ let testTargets: [Target] = [
 let integrationTests: Target = tests(
   "IntegrationTests",
   [
-    "ArgumentParser", "Builds", "Checkers", "Cluster", "CourseFolder", "Curriculum", "Decisions",
-    "Diagnosis", "Distribution", "GRDB", "GradePolicy", "GradebookDatabase", "Grader", "HTTPSupport",
-    "Intake", "Interviews", "Kafka", "LabKit", "Languages", "Localization", "NIOCore", "NIOHTTP1",
-    "NIOPosix", "Platform", "ProgressDatabase", "Projects", "Runner", "Settings", "SharedRecords",
-    "Shrinking",
-    "Stories", "StudentCommands", "Submissions", "TerminalOutput", "TestReports", "TestSupport",
+    "Archives", "ArgumentParser", "Builds", "Checkers", "Cluster", "CourseFolder", "Curriculum", "Decisions",
+    "Diagnosis", "Distribution", "Exercises", "GRDB", "GradePolicy", "GradebookDatabase", "Grader",
+    "HTTPSupport", "Intake", "Interviews", "Kafka", "KnownBugs", "LabKit", "Languages", "Localization",
+    "NIOCore", "NIOHTTP1", "NIOPosix", "Platform", "ProgressDatabase", "Runner", "Settings", "SharedRecords",
+    "Shrinking", "Stories", "StudentCommands", "Submissions", "TerminalOutput", "TestReports", "TestSupport",
     "Verification", "WeekDiagrams", "Weeks", "WorkshopAPI", "WorkshopClient", "WorkshopServer", "lab",
     "labdev",
   ], exclude: ["Hostile/Nodes", "Hostile/Submissions"])
@@ -431,13 +465,13 @@ let package = Package(
     program(
       "lab",
       [
-        "ArgumentParser", "Builds", "Charts", "Checkers", "Cluster", "CourseFolder", "Curriculum",
-        "Diagnosis",
-        "Decisions", "Distribution", "Exports", "GradePolicy", "GradebookDatabase", "Grader", "Histories",
-        "Intake", "Interviews", "Kafka", "Languages", "Localization", "ModelChecker", "Platform",
-        "ProgressDatabase", "Projects", "Rosters", "Runner", "SQLiteSupport", "Settings", "SharedRecords",
-        "Shrinking", "Stories", "StudentCommands", "Submissions", "TerminalOutput", "TestReports",
-        "Verification", "WeekDiagrams", "Weeks", "WorkshopAPI", "WorkshopClient", "WorkshopServer",
+        "ArgumentParser", "Autograder", "Builds", "Charts", "Checkers", "Cluster", "CourseFolder",
+        "Curriculum", "Decisions", "Demonstrations", "Diagnosis", "Distribution", "Exercises", "Exports",
+        "GradePolicy", "GradebookDatabase", "GradebookScreens", "Grader", "Histories", "Intake", "Interviews",
+        "Kafka", "KnownBugs", "Languages", "Localization", "ModelChecker", "Platform", "ProgressDatabase",
+        "Projects", "Rosters", "Runner", "SQLiteSupport", "Settings", "SharedRecords", "Shrinking", "Stories",
+        "StudentCommands", "Submissions", "TerminalOutput", "TestReports", "Verification", "Weeks",
+        "WorkshopAPI", "WorkshopClient", "WorkshopServer",
       ], settings: unoptimised),
     // Runs in a node's sandbox, beside a program that speaks JSON lines. So it links neither Foundation nor the rest of lab.
     program("labbridge", ["Bridge"]),
@@ -445,11 +479,10 @@ let package = Package(
     program(
       "labdev",
       [
-        "ArgumentParser", "Builds", "Checkers", "CourseFolder", "Curriculum", "Diagnosis", "LabKit",
-        "Languages",
-        "Localization", "ModelChecker", "Platform", "Projects", "Runner", "Shrinking", "Stories",
-        "StudentCommands",
-        "TerminalOutput", "TestReports", "Verification", "WeekDiagrams", "Weeks",
+        "ArgumentParser", "Builds", "Checkers", "CourseFolder", "Curriculum", "Diagnosis", "Exercises",
+        "KnownBugs", "LabKit", "Languages", "Localization", "ModelChecker", "Platform", "Projects", "Runner",
+        "Shrinking", "Stories", "StudentCommands", "TerminalOutput", "TestReports", "Verification",
+        "WeekDiagrams", "Weeks",
       ], settings: unoptimised),
     weekRegistry,
   ] + [simulation, explanation, weeks, course, grading, live, workshop, support, labs, testTargets].joined()

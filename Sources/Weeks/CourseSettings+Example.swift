@@ -11,7 +11,7 @@ extension CourseSettings {
     course: Distributed Systems     # the name on reports
     time_zone: Europe/Berlin        # the time zone of all dates in this file; a due date needs it
 
-    # topics: [1A, gossip]          # the units and stages that the course has, in its order; by
+    # topics: [1A, gossip]          # the topics and stages that the course has, in order; by
                                     # default, weeks 1 to 4 and what "weeks:" lists
 
     # These settings apply to every week. To override one for a week, repeat it under that week.
@@ -28,7 +28,7 @@ extension CourseSettings {
     pictures: yes                   # whether students get diagrams of their failing runs after
                                     # lab grade --release; with no, they get only the seeds
     teams: no                       # whether one submission may count for several students
-    # programming_languages: [swift]  # what students may submit: swift, python; by default both
+    # programming_languages: [swift]  # what students may submit: swift, python, go; by default all
     # seeds: 5                      # seeds per scenario, for a quick trial; leave it out to grade
                                     # with as many seeds as lab test runs
 

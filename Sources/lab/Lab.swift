@@ -2,6 +2,7 @@ import ArgumentParser
 import Cluster
 import CourseFolder
 import Curriculum
+import Exercises
 import Foundation
 import GradebookDatabase
 import Languages
@@ -9,10 +10,12 @@ import Platform
 import Rosters
 import SQLiteSupport
 import Settings
+import StudentCommands
 import Submissions
 import TerminalOutput
 import TestReports
 import Verification
+import Weeks
 import WorkshopClient
 
 /// The command line: parsing and wiring, nothing else.
@@ -60,4 +63,10 @@ import WorkshopClient
   }
 
   static var currentFolder: URL { CurrentProcess.folder }
+  static let topics = TopicRegistry(weeks: Suites.all, around: currentFolder)
+  static var context: CommandContext { CommandContext(topics: topics, currentFolder: currentFolder) }
+
+  func run() throws {
+    for line in try Self.context.overview() { Screen.say(line) }
+  }
 }

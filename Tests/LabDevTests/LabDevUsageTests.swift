@@ -30,7 +30,8 @@ struct LabDevUsageTests {
 
   @Test func `Every labdev command in the manual parses`() throws {
     let pages = try ["contributing", "suites"].map {
-      try String(contentsOfFile: LabProcess.repository.path + "/Labs/Manual/Contributor/\($0).md", encoding: .utf8)
+      try String(
+        contentsOfFile: LabProcess.repository.path + "/Labs/Manual/Contributor/\($0).md", encoding: .utf8)
     }
     let commands = pages.joined().matches(of: /`labdev (\S+ week\d[^`]*)`/).map(\.1)
     #expect(commands.count > 5)

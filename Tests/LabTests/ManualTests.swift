@@ -52,7 +52,9 @@ struct ManualTests {
       let title = try #require(try text(of: "\(path).md").split(separator: "\n").first).dropFirst(2)
       let shown = try LabProcess.run("read", name, in: Self.folder).output
       #expect(shown.hasPrefix(title.replacing("`", with: "")))
-      #expect(!shown.contains(/(Student|Instructor|Author|Reference|Contributor)\/[a-z-]+\.md|\.\.\/Images/), "\(name)")
+      #expect(
+        !shown.contains(/(Student|Instructor|Author|Reference|Contributor)\/[a-z-]+\.md|\.\.\/Images/),
+        "\(name)")
     }
   }
 

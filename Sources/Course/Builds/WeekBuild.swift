@@ -76,7 +76,9 @@ public struct WeekBuild: Sendable {
   }
 
   /// Builds the program, and returns a runner for it.
-  public func runner(seed: UInt64, mode: RunMode = .verification(), waiting: () -> Void = {}) throws -> SuiteRunner {
+  public func runner(seed: UInt64, mode: RunMode = .verification(), waiting: () -> Void = {}) throws
+    -> SuiteRunner
+  {
     SuiteRunner(program: try build(waiting: waiting), baseSeed: seed, mode: mode)
   }
 

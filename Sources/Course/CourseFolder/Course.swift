@@ -6,7 +6,7 @@ import Platform
 
 /// The version of `lab` and of what it hands out.
 public enum CourseVersion {
-  public static let lab = "0.6.0"
+  public static let lab = "0.7.0"
   /// Rises whenever LabKit's sources change in a way that a workspace should take over.
   public static let labKit = 8
   public static let starter = 3

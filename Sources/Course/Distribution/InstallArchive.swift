@@ -44,7 +44,7 @@ package struct InstallArchive {
       ".\(output.lastPathComponent).partial")
     defer { for file in [work, partial] { try? files.removeItem(at: file) } }
     let layout = InstallLayout(prefix: work.appendingPathComponent(topFolder))
-    let requirements = try tree.writeForShipping(to: layout)
+    let requirements = try tree.writeForShipping(to: layout, isForStudents: solutions == nil)
     if solutions == nil {
       for (name, contents) in [
         "devcontainer": container, "devcontainer-python": ContainerDefinition.Contents(for: []),

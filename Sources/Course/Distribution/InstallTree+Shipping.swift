@@ -1,11 +1,18 @@
+import CourseFolder
 import Foundation
 import Languages
 import Platform
 
 extension InstallTree {
   /// Writes the tree for another machine, and returns what that machine needs.
-  package func writeForShipping(to layout: InstallLayout) throws -> SystemRequirements {
+  package func writeForShipping(to layout: InstallLayout, isForStudents: Bool = true) throws
+    -> SystemRequirements
+  {
     try write(to: layout)
+    let contributorPages = layout.courseFiles.appendingPathComponent(Manual.contributorFolder)
+    if isForStudents, FileManager.default.fileExists(atPath: contributorPages.path) {
+      try FileManager.default.removeItem(at: contributorPages)
+    }
     if binaries == nil {
       // An installation can link it later, but a student may have no toolchain.
       try EngineLibrary.write(to: layout.libraries)

@@ -99,7 +99,9 @@ enum Migrations {
   }
 
   @Sendable private static func identifyOldFailures(_ database: Database) throws {
-    let weeks = ["failure": "week", "scenarioResult": "(SELECT week FROM run WHERE run.id = scenarioResult.run)"]
+    let weeks = [
+      "failure": "week", "scenarioResult": "(SELECT week FROM run WHERE run.id = scenarioResult.run)",
+    ]
     for (table, week) in weeks {
       let query: String = """
         SELECT id, \(week), message FROM \(table)

@@ -23,7 +23,7 @@ package struct OldFailure: Equatable {
       row[2...].filter { message.utf8.starts(with: ($0 + ":").utf8) }.map { (name: $0, row: row) }
     }
     guard let match = matches.max(by: { $0.name.count < $1.name.count }) else { return nil }
-    self.message = match.row[2] + message.dropFirst(match.name.count)
+    self.message = String(match.row[2] + message.dropFirst(match.name.count))
     requirementID = String(match.row[1])
   }
 }

@@ -257,7 +257,9 @@ extension StatusReport {
     let attempts: Text =
       status.attempts == 0 ? "" : status.attempts == 1 ? "1 run" : "\(status.attempts) runs"
     let spent = status.spentMilliseconds == 0 ? "–" : duration(status.spentMilliseconds)
-    let cells = [points(of: status), state(of: status), attempts, progress(spent, ofMinutes: status.stage.minutes)]
+    let cells = [
+      points(of: status), state(of: status), attempts, progress(spent, ofMinutes: status.stage.minutes),
+    ]
     let layout = TableLayout(widths: [pointsColumns, stateColumns, isCompact ? 7 : 9])
     return Text(verbatim: layout.line(cells.map(\.localized)))
   }
@@ -270,7 +272,9 @@ extension StatusReport {
       ?? (run.state == "running" ? "running" : "interrupted")
     let what = run.arguments.isEmpty ? run.week : Screen.harmless(run.arguments)
     let seed: Text = "seed \(Screen.seed(run.seed))"
-    let cells = ["#" + String(run.id), outcome.localized, points.localized, seed.localized, what.cut(toColumns: 30)]
+    let cells = [
+      "#" + String(run.id), outcome.localized, points.localized, seed.localized, what.cut(toColumns: 30),
+    ]
     return Text(verbatim: "  " + TableLayout(widths: [5, 16, 13, 23]).line(cells))
   }
 

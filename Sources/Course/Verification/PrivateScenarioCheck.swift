@@ -1,9 +1,9 @@
 import Builds
 import Curriculum
+import Exercises
 import Foundation
 import Languages
 import Platform
-import Projects
 import Runner
 import TerminalOutput
 

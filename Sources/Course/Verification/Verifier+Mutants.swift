@@ -31,7 +31,8 @@ extension Verifier {
       throw UsageError("none of these mutants is for \(scenarioNames.joined(separator: " "))")
     }
     let layout = TableLayout(widths: [mutants.map(\.name.count).reduce(34, max), 7, 15, 12, 15])
-    Screen.say(verbatim: layout.line(["mutant", "caught", "by", "seeds, most", "seconds, most", "what broke"]))
+    Screen.say(
+      verbatim: layout.line(["mutant", "caught", "by", "seeds, most", "seconds, most", "what broke"]))
     try PatchBench.forEach(mutants, of: suite) { mutant, course in
       guard let patch = mutant.patch else { throw LabError("\(mutant.name) is not a mutant") }
       var runner = try WeekBuild(suite, in: course).runner(seed: base)

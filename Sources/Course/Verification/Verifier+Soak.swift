@@ -17,7 +17,8 @@ extension Verifier {
       let chosen = try scenarios(for: soaked.patch, suite)
       guard !chosen.isEmpty else { continue }
       Screen.say(verbatim: soaked.name == Design.referenceName ? "the solution" : soaked.name)
-      let runner = try WeekBuild(suite, in: soaked.course(of: suite), configuration).runner(seed: base, mode: .verification(isApart: apart, hasFreshBoots: apart))
+      let runner = try WeekBuild(suite, in: soaked.course(of: suite), configuration).runner(
+        seed: base, mode: .verification(isApart: apart, hasFreshBoots: apart))
       results += try SuiteSession(suite: suite, runner: runner, seeds: seeds ?? 10_000, runsAll: true) {
         event in
         guard case .scenarioEnded(_, let result) = event else { return }

@@ -129,7 +129,8 @@ public struct HeldSummary {
       ]
     }
     lines.append(
-      "    keep the result:  lab gradebook accept \(student.asShellWord) \(item.name)\(option) --reason \"…\"")
+      "    keep the result:  lab gradebook accept \(student.asShellWord) \(item.name)\(option) --reason \"…\""
+    )
   }
 
   private static func advice(on newer: NewerVersion) -> [String] {

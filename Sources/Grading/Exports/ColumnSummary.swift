@@ -2,13 +2,13 @@ import GradePolicy
 import Settings
 
 /// How the class did in one column, for the gradebook's screen and the class report.
-struct ColumnSummary {
-  let spread: PointSpread
+package struct ColumnSummary {
+  package let spread: PointSpread
   /// Whether any student has a submission or a mark.
-  let hasWork: Bool
+  package let hasWork: Bool
   private let missing: Int
 
-  init(of index: Int, in grades: ClassGrades) {
+  package init(of index: Int, in grades: ClassGrades) {
     let cells = grades.rows.map { $0.cells[index] }.filter { $0.state != .excused }
     let submitted = cells.filter { $0.submission != nil || $0.state == .graded }
     spread = PointSpread(submitted.compactMap(\.hundredths), most: 100 * grades.columns[index].maxPoints)
@@ -16,5 +16,5 @@ struct ColumnSummary {
     missing = cells.count - submitted.count
   }
 
-  var text: String { spread.summary(missing: missing) }
+  package var text: String { spread.summary(missing: missing) }
 }

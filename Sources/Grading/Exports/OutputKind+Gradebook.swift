@@ -23,6 +23,7 @@ extension OutputKind {
 
   private static func isExportedTable(_ content: Data) -> Bool {
     guard let header = try? Table(content).rows.first?.cells else { return false }
-    return (header.first == "id" && header.last == "total") || tableHeaders.contains { header.starts(with: $0) }
+    return (header.first == "id" && header.last == "total")
+      || tableHeaders.contains { header.starts(with: $0) }
   }
 }

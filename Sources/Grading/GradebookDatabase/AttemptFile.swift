@@ -55,8 +55,10 @@ public struct AttemptFile: Sendable, Equatable, Codable {
     do { self = try JSONDecoder().decode(AttemptFile.self, from: data) } catch {
       throw GradebookError.refused("\(name) is damaged; grade its submission again.")
     }
-    for (index, score) in attempt.scores.enumerated() where score.requirementID == nil && score.outcome == "failed" {
-      guard let failure = try OldFailure(message: score.englishMessage ?? "", week: attempt.attempt.week) else {
+    for (index, score) in attempt.scores.enumerated()
+    where score.requirementID == nil && score.outcome == "failed" {
+      guard let failure = try OldFailure(message: score.englishMessage ?? "", week: attempt.attempt.week)
+      else {
         continue
       }
       attempt.scores[index].englishMessage = failure.message

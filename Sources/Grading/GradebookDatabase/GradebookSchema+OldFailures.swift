@@ -15,7 +15,9 @@ extension GradebookSchema {
       guard let failure = try OldFailure(message: row["message"], week: row["week"]) else { continue }
       try database.execute(
         sql: "UPDATE score SET message = ?, requirementID = ? WHERE attempt = ? AND scenario = ?",
-        arguments: [failure.message, failure.requirementID, row["attempt"] as Int64, row["scenario"] as Int64])
+        arguments: [
+          failure.message, failure.requirementID, row["attempt"] as Int64, row["scenario"] as Int64,
+        ])
     }
     try protect("score", in: database)
   }

@@ -96,7 +96,8 @@ struct RecordBatch {
 
   private static func decompressGzip(_ bytes: ByteBuffer) throws -> ByteBuffer {
     do {
-      return ByteBuffer(bytes: try Zlib.decompress(Array(bytes.readableBytesView), as: .gzip, maxBytes: maxDecompressedBytes))
+      return ByteBuffer(
+        bytes: try Zlib.decompress(Array(bytes.readableBytesView), as: .gzip, maxBytes: maxDecompressedBytes))
     } catch {
       throw error == .tooLarge ? KafkaError.messageTooLarge : KafkaError.corruptMessage
     }

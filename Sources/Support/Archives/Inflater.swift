@@ -29,7 +29,8 @@ package final class Inflater {
   }
 
   /// Decompresses as much as there is input for, or room. Nil if the data are damaged or their checksum is wrong.
-  package func inflate(_ input: [UInt8], _ part: Range<Int>, into output: inout [UInt8], _ room: Range<Int>) -> Step?
+  package func inflate(_ input: [UInt8], _ part: Range<Int>, into output: inout [UInt8], _ room: Range<Int>)
+    -> Step?
   {
     input.withUnsafeBufferPointer { input in
       output.withUnsafeMutableBufferPointer { output in

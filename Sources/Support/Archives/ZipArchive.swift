@@ -158,7 +158,9 @@ package struct ZipArchive {
     let packed = try bytes(place).bytes
     let content = try entry.method == 0 ? Data(packed) : inflate(packed, maxBytes: entry.size)
     guard content.count == entry.size else { throw .damaged("a size in it is wrong") }
-    guard Zlib.checksum(of: content) == entry.checksum else { throw .damaged("the checksum of \(path) is wrong") }
+    guard Zlib.checksum(of: content) == entry.checksum else {
+      throw .damaged("the checksum of \(path) is wrong")
+    }
     return content
   }
 

@@ -57,7 +57,8 @@ package enum PageText {
   /// No `<` is left in it, so that no text can end the element or open a comment; outside texts JSON has none.
   package static func data(json: Data) throws -> String {
     let document = withVisibleTexts(try JSONSerialization.jsonObject(with: json))
-    let encoded = try JSONSerialization.data(withJSONObject: document, options: [.sortedKeys, .withoutEscapingSlashes])
+    let encoded = try JSONSerialization.data(
+      withJSONObject: document, options: [.sortedKeys, .withoutEscapingSlashes])
     // As bytes, because a combining mark would hide the "<" before it from a search for characters.
     return String(decoding: encoded.replacing("<".utf8, with: "\\u003c".utf8), as: UTF8.self)
   }

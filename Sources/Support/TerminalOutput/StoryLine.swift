@@ -29,9 +29,12 @@ public struct StoryLine: Sendable, Hashable {
       return text.isEmpty ? [] : [StoryLine(verbatim: text, colour)]
     }
     let margin = String(text.prefix { $0 == " " })
-    let words = text.split(omittingEmptySubsequences: false) { $0 == " " || $0 == "\n" }.drop(while: \.isEmpty)
-    var lines = words.wrapped(toColumns: columns - margin.count, then: columns - indent.displayColumns) { String($0) }
-      .enumerated().map { ($0 == 0 ? margin : indent) + $1.joined(separator: " ").trimmedAtEnd }
+    let words = text.split(omittingEmptySubsequences: false) { $0 == " " || $0 == "\n" }.drop(
+      while: \.isEmpty)
+    var lines = words.wrapped(toColumns: columns - margin.count, then: columns - indent.displayColumns) {
+      String($0)
+    }
+    .enumerated().map { ($0 == 0 ? margin : indent) + $1.joined(separator: " ").trimmedAtEnd }
     if lines.count > limit {
       lines = Array(lines.prefix(limit))
       lines[limit - 1] = (lines[limit - 1] + " …").cut(toColumns: columns)

@@ -25,7 +25,8 @@ package struct TableLayout: Sendable {
   package func line(_ cells: [String]) -> String {
     cells.enumerated().map { column, cell in
       let width = widths.dropFirst(column).first ?? 0
-      return rightAligned.contains(column) ? cell.rightAligned(inColumns: width) : Screen.pad(verbatim: cell, width)
+      return rightAligned.contains(column)
+        ? cell.rightAligned(inColumns: width) : Screen.pad(verbatim: cell, width)
     }.joined(separator: gap).trimmedAtEnd
   }
 }

@@ -9,7 +9,7 @@ package struct ParticipantResults: Codable, Sendable, Equatable {
   private let dueMilliseconds: [String: Int]
   /// Whether they are waiting for help.
   package let isHandRaised: Bool
-  /// All of their receipts; nil from a server that does not list them.
+  /// All of their receipts; nil in the copy that an earlier release saved.
   package var receipts: [Receipt]?
 
   /// Creates the response.

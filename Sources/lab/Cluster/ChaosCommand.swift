@@ -2,8 +2,10 @@ import ArgumentParser
 import Checkers
 import Cluster
 import Curriculum
+import Exercises
 import Foundation
 import Platform
+import StudentCommands
 import TerminalOutput
 import Weeks
 
@@ -64,7 +66,7 @@ struct ChaosCommand: ParsableCommand {
   }
 
   func run() throws {
-    Lab.useCourseLanguage()
+    Lab.context.useCourseLanguage()
 
     let seed = try Lab.parse(seed: seed) ?? UInt64.random(in: .min ... .max)
     let historyFile = try history.map { try OutputFile($0, kind: .history, option: "--history") }
@@ -72,7 +74,7 @@ struct ChaosCommand: ParsableCommand {
     defer { running?.stop() }
     let remote = try ClusterRemote(port: options.port)
     let state = try remote.state()
-    if let week = options.week, week != state.week, try Lab.suite(week).week != state.week {
+    if let week = options.week, week != state.week, try Lab.topics.suite(week).week != state.week {
       throw UsageError(
         """
         the cluster at port \(options.port) is running \(state.week). Stop it with: lab cluster down \

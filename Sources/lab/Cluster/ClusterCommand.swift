@@ -2,6 +2,7 @@ import ArgumentParser
 import Cluster
 import Foundation
 import Platform
+import StudentCommands
 import TerminalOutput
 
 struct ClusterCommand: ParsableCommand {
@@ -27,7 +28,7 @@ struct ClusterChoice: ParsableArguments {
 
   /// Connects to the cluster. From here on, messages are in the course's language.
   func remote() throws -> ClusterRemote {
-    Lab.useCourseLanguage()
+    Lab.context.useCourseLanguage()
     return try ClusterRemote(port: port)
   }
 
@@ -127,7 +128,7 @@ struct DropOrder: ParsableCommand {
   @OptionGroup var choice: ClusterChoice
 
   func run() throws {
-    Lab.useCourseLanguage()
+    Lab.context.useCourseLanguage()
     let ends = link.split(separator: "-").map { NodeName(argument: String($0)) }
     guard ends.count == 2 else { throw UsageError("\"\(link)\" is not a link. Name two nodes, such as 1-2") }
     guard (0...1).contains(rate) else { throw UsageError("--rate takes a number from 0 to 1, not \(rate)") }

@@ -3,6 +3,7 @@ import Builds
 import Cluster
 import CourseFolder
 import Curriculum
+import Exercises
 import Foundation
 import Languages
 import Platform
@@ -73,11 +74,11 @@ struct ClusterOptions: ParsableArguments {
   /// The course whose code runs: the student's, or one made of the solution.
   private func place() throws -> (Course, Suite) {
     if solution {
-      let suite = try Lab.suite(week ?? Suites.core[0].week)
+      let suite = try Lab.topics.suite(week ?? Suites.core[0].week)
       return (try SolutionCourse.make(suite), suite)
     }
-    let course = try Lab.openCourse()
-    let suite = try Lab.suite(in: course, named: week)
+    let course = try Lab.context.openCourse()
+    let suite = try Lab.context.suite(in: course, named: week)
     for line in try course.bringUpToDate() { Screen.note(line) }
     return (course, suite)
   }

@@ -26,7 +26,7 @@ struct ClusterUpCommand: ParsableCommand {
   }
 
   func run() throws {
-    Lab.useCourseLanguage()
+    Lab.context.useCourseLanguage()
 
     if detach { return try startAlone() }
     let running = try options.start(kafkaPort: kafkaPort)

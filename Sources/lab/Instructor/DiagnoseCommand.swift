@@ -2,16 +2,17 @@ import ArgumentParser
 import Builds
 import Curriculum
 import Decisions
+import Exercises
 import Foundation
 import GradePolicy
 import GradebookDatabase
 import Grader
+import KnownBugs
 import Languages
 import Platform
 import Runner
 import Submissions
 import TerminalOutput
-import Verification
 
 struct DiagnoseCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
@@ -32,8 +33,8 @@ struct DiagnoseCommand: ParsableCommand {
   var unsandboxed = false
 
   func run() throws {
-    Lab.useExercises(beside: nil)
-    let suite = try Lab.suite(week)
+    Lab.topics.useExercises(beside: nil)
+    let suite = try Lab.topics.suite(week)
     guard suite.exercise == nil else { throw UsageError("this does not work in an exercise") }
     let patches = try SolutionCourse.repository().appendingPathComponent("Tests/Mutants/\(suite.week)")
     let bugs = try PlantedBugs(in: patches)
@@ -49,38 +50,7 @@ struct DiagnoseCommand: ParsableCommand {
           + "without a slash")
     }
     let signature = isFiles ? try signatureOfFiles(suite) : try signatureOfStudent(suite)
-    let count = signature.failures.count
-    guard count > 0 else {
-      return Screen.say("No implemented stage fails, so there is no bug to look for.")
-    }
-    Screen.say(
-      "\(count) \(count == 1 ? "scenario fails" : "scenarios fail"). Mutants that fail in the same "
-        + "way:\n")
-    let found = bugs.likest(signature).prefix(5)
-    for likeness in found { Screen.say(verbatim: Self.lines(likeness)) }
-    if found.isEmpty {
-      Screen.say("  none of the \(bugs.bugs.count) known mutants")
-    } else {
-      Screen.say(
-        "\nThese matches are a starting point, not proof. The mutants are patches to the solution in "
-          + "\(patches.path)")
-    }
-    let all = try SourceFiles.all(in: patches).filter { $0.hasSuffix(".patch") }
-    let missing = try bugs.missing(of: all.map(patches.appendingPathComponent)).count
-    guard missing > 0 else { return }
-    Screen.note(
-      "\(missing) mutants were skipped because they have no failure signature. To record them, see: "
-        + "lab read contributing")
-  }
-
-  private static func lines(_ likeness: PlantedBugs.Likeness) -> String {
-    let share = Screen.pad(verbatim: "\(likeness.common) of \(likeness.of)", 9)
-    let besides = likeness.besides
-    let others =
-      besides.isEmpty
-      ? ""
-      : "; it fails \(besides.count) more, such as \(besides.prefix(3).joined(separator: " "))"
-    return "  \(share) \(likeness.bug.words)\n            \(likeness.bug.name)\(others)"
+    try bugs.showMatches(of: signature, patches: patches)
   }
 
   private func signatureOfStudent(_ suite: Suite) throws -> FailureSignature {
@@ -95,7 +65,7 @@ struct DiagnoseCommand: ParsableCommand {
 
   private func signatureOfFiles(_ suite: Suite) throws -> FailureSignature {
     let sources: GradedSources
-    let opener = SubmissionOpener(for: suite, course: Lab.suites, isSandboxed: !unsandboxed)
+    let opener = SubmissionOpener(for: suite, course: Lab.topics.suites, isSandboxed: !unsandboxed)
     do { sources = try opener.sources(at: submission) } catch {
       throw UsageError("\(submission) \(error)")
     }

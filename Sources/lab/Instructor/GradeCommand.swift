@@ -1,12 +1,12 @@
 import ArgumentParser
 import Decisions
 import Distribution
+import Exercises
 import Foundation
 import GradebookDatabase
 import Grader
 import Intake
 import Platform
-import Projects
 import Runner
 import TerminalOutput
 import Verification
@@ -97,9 +97,9 @@ struct GradeCommand: ParsableCommand {
     guard (week == nil) != (assignment == nil) else {
       throw ValidationError("Name what to grade, with either --week or --assignment")
     }
-    Lab.useExercises(beside: gradebook)
-    if trust { try Lab.trustExercises { try $0.trustAllExercises() } }
-    _ = try week.map(Lab.suite)
+    Lab.topics.useExercises(beside: gradebook)
+    if trust { try Lab.topics.trustExercises { try $0.trustAllExercises() } }
+    _ = try week.map(Lab.topics.suite)
     for path in paths where !FileManager.default.fileExists(atPath: path) {
       throw UsageError(
         "there is no file or folder \"\(path)\". Name the submissions, or a folder that contains them"
@@ -180,7 +180,8 @@ struct GradeCommand: ParsableCommand {
 extension GradingHost {
   /// What this program provides to the grader.
   static let lab: GradingHost = GradingHost(
-    currentSuites: Lab.currentSuites, exerciseProblems: { Lab.exerciseProblems.mapValues(\.english) },
+    currentSuites: Lab.topics.currentSuites,
+    exerciseProblems: { Lab.topics.exerciseProblems.mapValues(\.english) },
     checkPrivateScenarios: { try PrivateScenarioCheck.run($0, from: PrivateScenarios.fileName) },
     install: { try InstallTree(listing: StudentListing.self).write(to: $0) },
     resumableExitCode: ExitCodes.resumable.rawValue)

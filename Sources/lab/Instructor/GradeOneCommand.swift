@@ -1,5 +1,6 @@
 import ArgumentParser
 import Decisions
+import Exercises
 import Foundation
 import GradebookDatabase
 import Grader
@@ -15,7 +16,8 @@ struct GradeOneCommand: ParsableCommand {
 
   @Argument var digest: String
   @Option var gradebook: String
-  @Option(name: .customLong("terms"), transform: GradingParameters.init(json:)) var parameters: GradingParameters
+  @Option(name: .customLong("terms"), transform: GradingParameters.init(json:)) var parameters:
+    GradingParameters
   @Option(help: "The version of the class's checks that the solution was tried with.") var checks: String?
   @Flag(help: "Print a provisional result as JSON, and record nothing.") var quick = false
 
@@ -25,7 +27,7 @@ struct GradeOneCommand: ParsableCommand {
     let open = try OpenGradebook(Gradebook(file: gradebook), warns: false)
     if quick { return try check(parameters, in: open.gradebook) }
     let terms = try GradingTerms(
-      parameters, course: Lab.suites, adding: open.privateScenarios(),
+      parameters, course: Lab.topics.suites, adding: open.privateScenarios(),
       key: open.gradebook.seedKey(week: parameters.week, digest: digest), settings: open.settings.text)
     try terms.suite.requireRunnable()
     if let checks, try checks != terms.checksVersion().classPart {
@@ -49,7 +51,7 @@ struct GradeOneCommand: ParsableCommand {
   private func check(_ parameters: GradingParameters, in gradebook: Gradebook) throws {
     let sources = try gradebook.files(of: digest)
     let bench = try GradingBench.shared(
-      for: Lab.suite(parameters.week).written(like: sources.keys), isSandboxed: parameters.isSandboxed)
+      for: Lab.topics.suite(parameters.week).written(like: sources.keys), isSandboxed: parameters.isSandboxed)
     let check = try QuickCheck(of: sources, stages: parameters.onlyStages, on: bench)
     try FileHandle.standardOutput.write(contentsOf: JSONEncoder().encode(check))
   }

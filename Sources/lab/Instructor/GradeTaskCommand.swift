@@ -1,4 +1,5 @@
 import ArgumentParser
+import Exercises
 import Foundation
 import Grader
 import Languages
@@ -22,14 +23,14 @@ struct GradeTaskCommand: ParsableCommand {
 
   func run() throws {
     // This copy of lab has the exercise as it was when the job was submitted.
-    Lab.useExercises(beside: nil)
+    Lab.topics.useExercises(beside: nil)
     if probe { return try reportFindings() }
     let folder = SharedFolder(URL(fileURLWithPath: shared), week: week)
     if worker { CurrentProcess.endWithParent() }
     let processor = worker ? 0 : OneProcessor.claimNumber()
     for digest in inputs {
       guard let input = try folder.openInput(digest) else { continue }
-      guard !worker else { return try folder.add(input.grade(course: Lab.suites), for: digest) }
+      guard !worker else { return try folder.add(input.grade(course: Lab.topics.suites), for: digest) }
       // Each submission gets a process of its own, so one that hangs or crashes does not stop the shard.
       var grader = ClassGrader(
         jobs: 1, patience: { _ in input.patience },
@@ -41,7 +42,8 @@ struct GradeTaskCommand: ParsableCommand {
 
   private func reportFindings() throws {
     let findings = NodeProbe.findings(
-      for: try Lab.suite(week), in: needs.compactMap(ProgrammingLanguages.named), isSandboxed: !unsandboxed)
+      for: try Lab.topics.suite(week), in: needs.compactMap(ProgrammingLanguages.named),
+      isSandboxed: !unsandboxed)
     for finding in findings { Screen.say(verbatim: finding) }
     if !findings.isEmpty { throw ExitCodes.failed }
   }

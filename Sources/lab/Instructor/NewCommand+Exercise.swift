@@ -1,15 +1,15 @@
 import Builds
 import Curriculum
+import Exercises
 import Languages
 import Platform
-import Projects
 import TerminalOutput
 
 extension NewCommand {
   func writeExercise(named name: String) throws {
     let folder = ClassFolder(around: Lab.currentFolder) ?? ClassFolder(Lab.currentFolder)
-    let others = Lab.suites.filter { $0.week != name || $0.exercise?.isInstalled != true }
-    let replacesBuiltIn = others.count < Lab.suites.count
+    let others = Lab.topics.suites.filter { $0.week != name || $0.exercise?.isInstalled != true }
+    let replacesBuiltIn = others.count < Lab.topics.suites.count
     let suite = try ExerciseTemplate.write(
       named: name, from: SolutionCourse.repository(),
       in: folder.url,

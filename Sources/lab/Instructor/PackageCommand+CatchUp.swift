@@ -1,6 +1,7 @@
 import Builds
 import Curriculum
 import Decisions
+import Exercises
 import Foundation
 import GradePolicy
 import GradebookDatabase
@@ -14,7 +15,7 @@ import TerminalOutput
 extension PackageCommand {
   func writeCatchUp(through name: String) throws {
     try programming.language?.requireNoBridge(for: "package", "--solution-through")
-    let code = try CatchUpCode(through: name, writtenIn: programming.applied)
+    let code = try CatchUpCode(through: name, writtenIn: programming.choice.applied)
     let suite = code.suite
     let path = output ?? code.name + ".tar.gz"
     guard path.hasSuffix(".tar.gz") || path.hasSuffix(".tgz") else {
@@ -55,7 +56,7 @@ extension PackageCommand {
       }
       return []
     }
-    let weeks = Lab.suites.map(CourseWeek.init)
+    let weeks = Lab.topics.suites.map(CourseWeek.init)
     let settings = try SettingsFile(reading: path, weeks: weeks).settings
     let grades = ClassGrades(
       try Gradebook(copying: gradebookPath).classRecords(), settings: settings, weeks: weeks)
@@ -67,10 +68,10 @@ extension CatchUpCode {
   /// The code up to a stage as it was typed, for the week in the programming language that `writtenIn` selects.
   init(through name: String, writtenIn language: (Suite) throws -> Suite) throws {
     let (repository, stage) = (try SolutionCourse.repository(), name.uppercased())
-    guard let suite = try Lab.suite(withStage: stage).map(language),
+    guard let suite = try Lab.topics.suite(withStage: stage).map(language),
       CatchUpCode.availableStages(of: suite, in: repository).contains(stage)
     else {
-      let available = Lab.suites.flatMap { CatchUpCode.availableStages(of: $0, in: repository) }
+      let available = Lab.topics.suites.flatMap { CatchUpCode.availableStages(of: $0, in: repository) }
       throw UsageError(
         "there is no catch-up code through \(name). It exists for the stages that later ones need: \(available.joined(separator: ", "))"
       )

@@ -1,4 +1,5 @@
 import Curriculum
+import Exercises
 import Intake
 import Platform
 import Settings
@@ -9,7 +10,7 @@ import Verification
 extension PackageCommand {
   /// All but the class's own exercises that the settings do not list, which may be drafts.
   func handedOutSuites(under settings: CourseSettings?) -> [Suite] {
-    Lab.suites.filter { $0.exercise?.isInstalled != false || settings?.weeks[$0.week] != nil }
+    Lab.topics.suites.filter { $0.exercise?.isInstalled != false || settings?.weeks[$0.week] != nil }
   }
 
   /// Throws if one of the class's own exercises does not work, or would give away a secret.
@@ -27,7 +28,7 @@ extension PackageCommand {
   /// Says which of them students get, and with which data.
   func reportExercises(under settings: CourseSettings?) throws {
     let included = handedOutSuites(under: settings).map(\.week)
-    for exercise in Lab.suites.compactMap(\.exercise) where !exercise.isInstalled {
+    for exercise in Lab.topics.suites.compactMap(\.exercise) where !exercise.isInstalled {
       guard included.contains(exercise.name) else {
         let key = (settings ?? CourseSettings()).listingKey
         Screen.say(

@@ -1,11 +1,11 @@
 import CourseFolder
 import Curriculum
 import Distribution
+import Exercises
 import Foundation
 import Intake
 import Languages
 import Platform
-import Projects
 import Settings
 import TerminalOutput
 

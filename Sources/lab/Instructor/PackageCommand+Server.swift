@@ -2,6 +2,7 @@ import ArgumentParser
 import CourseFolder
 import Curriculum
 import Distribution
+import Exercises
 import Foundation
 import Intake
 import Languages
@@ -56,7 +57,8 @@ extension PackageCommand {
   private func firstWeeks(of settings: CourseSettings) throws -> [Suite] {
     let first = assignedWeeks(of: settings).first { $0.kind != .introduction }
     let weeks =
-      settings.units(among: Lab.suites).filter { $0.kind == .introduction } + [first].compactMap(\.self)
+      settings.units(among: Lab.topics.suites).filter { $0.kind == .introduction }
+      + [first].compactMap(\.self)
     let preferred = programming.language ?? weeks.last.flatMap { settings.languages(of: $0).first }
     return try weeks.map { suite in
       let accepted = settings.languages(of: suite)

@@ -2,6 +2,7 @@ import ArgumentParser
 import CourseFolder
 import Curriculum
 import Distribution
+import Exercises
 import Foundation
 import Intake
 import Languages
@@ -64,7 +65,7 @@ struct PackageCommand: ParsableCommand {
 
   func run() throws {
     try checkOptions()
-    Lab.useExercises(beside: settingsPath)
+    Lab.topics.useExercises(beside: settingsPath)
     if let site { return try writeSite(to: site) }
     if let folder = shared.server { return try writeServer(to: folder) }
     if let devcontainer { return try writeDevContainer(in: devcontainer) }
@@ -140,15 +141,17 @@ struct PackageCommand: ParsableCommand {
     guard settings != nil || printSettings || FileManager.default.fileExists(atPath: settingsPath) else {
       return nil
     }
-    let settings = try SettingsFile(reading: settingsPath, weeks: Lab.suites.map(CourseWeek.init)).settings
+    let settings = try SettingsFile(reading: settingsPath, weeks: Lab.topics.suites.map(CourseWeek.init))
+      .settings
     for warning in settings.warnings { Screen.warn(Text(verbatim: warning)) }
     return settings
   }
 
   /// The weeks that have points, in the order of their assignments.
   func assignedWeeks(of settings: CourseSettings) -> [Suite] {
-    let assignments = Schedule(settings, weeks: Lab.suites.map(CourseWeek.init)).assignmentsWithPoints
-    return assignments.flatMap(\.parts).compactMap { part in Lab.suites.first { $0.week == part.week } }
+    let assignments = Schedule(settings, weeks: Lab.topics.suites.map(CourseWeek.init)).assignmentsWithPoints
+    return assignments.flatMap(\.parts).compactMap { part in Lab.topics.suites.first { $0.week == part.week }
+    }
   }
 
   /// Shows progress while `write` runs.

@@ -1,4 +1,5 @@
 import ArgumentParser
+import Exercises
 import GradebookDatabase
 import Grader
 import Intake
@@ -20,7 +21,7 @@ struct ReleaseOneCommand: ParsableCommand {
 
   func run() throws {
     CurrentProcess.endWithParent()
-    Lab.useExercises(beside: gradebook)
+    Lab.topics.useExercises(beside: gradebook)
     let book = try Gradebook(file: gradebook)
     guard let file = try book.attemptFile(attempt), let sources = file.submissions.first?.files else {
       throw LabError("there is no attempt \(attempt) in \(gradebook)")
@@ -29,7 +30,8 @@ struct ReleaseOneCommand: ParsableCommand {
     guard let key = try book.seedKeys(week: new.week).first(where: { $0.id == new.conditions.seedKey }) else {
       throw LabError("the key that \(attempt) was graded with is not in \(gradebook)")
     }
-    let suite = try PrivateScenarios(beside: book, course: Lab.suites).added(to: Lab.suite(new.week))
+    let suite = try PrivateScenarios(beside: book, course: Lab.topics.suites).added(
+      to: Lab.topics.suite(new.week))
     let bench = try GradingBench.shared(for: suite.written(like: sources.keys), isSandboxed: !unsandboxed)
     let stages = stage.isEmpty ? new.stages.map(\.id) : stage
     var due = file.attempt

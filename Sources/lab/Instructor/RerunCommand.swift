@@ -1,5 +1,6 @@
 import ArgumentParser
 import Curriculum
+import Exercises
 import Grader
 import Languages
 import Platform
@@ -37,13 +38,14 @@ struct RerunCommand: ParsableCommand {
   }
 
   func run() throws {
-    Lab.useExercises(beside: nil)
+    Lab.topics.useExercises(beside: nil)
     let seed = try Lab.parse(seed: seed) ?? .random(in: .min ... .max)
     let project = Suite.project(named: "project")
     let sources: GradedSources
     do {
-      sources = try SubmissionOpener(for: project, course: Lab.suites, isSandboxed: !unsandboxed).sources(
-        at: submission)
+      sources = try SubmissionOpener(for: project, course: Lab.topics.suites, isSandboxed: !unsandboxed)
+        .sources(
+          at: submission)
     } catch {
       throw UsageError("\(submission) \(error)")
     }

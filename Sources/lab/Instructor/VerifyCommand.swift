@@ -1,10 +1,10 @@
 import ArgumentParser
 import Curriculum
+import Exercises
 import Foundation
 import Intake
 import Languages
 import Platform
-import Projects
 import TerminalOutput
 import Verification
 import Weeks
@@ -66,24 +66,24 @@ struct VerifyCommand: ParsableCommand {
   }
 
   func run() throws {
-    try Lab.trustExercises { folder in
+    try Lab.topics.trustExercises { folder in
       if trust {
         try folder.trustAllExercises()
       } else {
         try folder.trustExercise(named: week, beside: Suites.all)
       }
     }
-    var suite = try code.applied(to: Lab.suite(week))
+    var suite = try code.choice.applied(to: Lab.topics.suite(week))
     try suite.requireRunnable()
     if let privateScenarios {
-      suite = try PrivateScenarios(reading: privateScenarios, course: Lab.suites).added(to: suite)
+      suite = try PrivateScenarios(reading: privateScenarios, course: Lab.topics.suites).added(to: suite)
     }
     let base = try Lab.parse(seed: part.seed) ?? UInt64.random(in: .min ... .max)
     Screen.note("seed \(Screen.seed(base))")
     let verifier = makeVerifier()
     if part.design != nil { _ = try verifier.designs(of: suite) }
     if suite.exercise != nil {
-      for replacement in Lab.replacedExercises where replacement.winner == suite.week {
+      for replacement in Lab.topics.replacedExercises where replacement.winner == suite.week {
         Screen.say(
           "\(suite.week) replaces the built-in exercise \(replacement.installed) in your course, because both use the name \(replacement.sharedName)."
         )

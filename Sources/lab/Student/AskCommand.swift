@@ -1,5 +1,6 @@
 import ArgumentParser
 import CourseFolder
+import Exercises
 import Localization
 import Platform
 import StudentCommands
@@ -20,7 +21,7 @@ struct AskCommand: ParsableCommand {
   @Flag(help: "Lower your hand.") var cancel: Bool = false
 
   func run() throws {
-    let course = try Lab.openCourse()
+    let course = try Lab.context.openCourse()
     guard [share, replies, cancel].count(where: \.self) <= 1 else {
       throw UsageError("use only one of --share, --replies and --cancel")
     }
@@ -37,7 +38,7 @@ struct AskCommand: ParsableCommand {
       return Screen.say("Your hand is down.")
     }
     // The board should show the failure that the question is about. But damaged records must not keep the hand down.
-    do { try membership.synchronize(suites: Lab.suites) } catch let problem as ServerProblem
+    do { try membership.synchronize(suites: Lab.topics.suites) } catch let problem as ServerProblem
       where problem.isTemporary
     {
       throw problem
@@ -61,8 +62,9 @@ struct AskCommand: ParsableCommand {
   /// It is about the week whose folder this is, or else the one that failed last.
   private func draft(asking text: String, in course: Course) throws -> SharingDraft {
     let last = LastFailure(in: course)
-    let failed = last.flatMap { try? Lab.suite(in: course, named: $0.week) }
-    let suite = try Lab.suite(in: course, named: Lab.currentWeek(in: course)?.week ?? failed?.week)
+    let failed = last.flatMap { try? Lab.context.suite(in: course, named: $0.week) }
+    let suite = try Lab.context.suite(
+      in: course, named: Lab.context.currentWeek(in: course)?.week ?? failed?.week)
     let failure = last?.week == suite.week ? try last?.explained(suite, in: course) : nil
     return try SharingDraft(question: text, about: failure, of: suite, in: course)
   }

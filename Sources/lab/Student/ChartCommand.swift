@@ -1,13 +1,7 @@
 import ArgumentParser
-import Builds
 import Charts
-import CourseFolder
 import Curriculum
-import Foundation
-import Languages
 import Platform
-import Runner
-import Stories
 import StudentCommands
 import TerminalOutput
 import Weeks
@@ -26,56 +20,15 @@ struct ChartCommand: ParsableCommand {
 
   func run() throws {
     // The list of charts needs no course folder, but uses its language.
-    Lab.useCourseLanguage()
+    Lab.context.useCourseLanguage()
     guard let typed = stage else { return Self.list() }
     let (week, stage, plan) = try Self.chart(typed)
     guard let seed = try Lab.parse(seed: seed) else { return }
-    let course = try Lab.openCourse()
-    let suite = try Lab.suite(in: course, named: week.week)
+    let course = try Lab.context.openCourse()
+    let suite = try Lab.context.suite(in: course, named: week.week)
     Interrupt.catchAll()
-    switch try draw(plan, suite, course, seed: seed) {
-    case .made(let chart):
-      Screen.say(ChartScreen.lines(chart, columns: Screen.columns()))
-      Screen.say("\nsee:    \(try Self.keep(chart, stage, in: course)), in a browser")
-    case .prevented(let outcome, let message):
-      var story = FailureStory(scenario: "\(stage.id).chart", outcome: outcome, message: message)
-      story.sources = course.sourceLocator(of: suite)
-      let columns = Screen.storyColumns()
-      Screen.say(story.lines(columns: columns))
-      Screen.say("\nNext: the chart needs working code. Type: lab test \(stage.id)")
-      throw ExitCodes.code(for: outcome)
-    }
-  }
-
-  private func draw(
-    _ plan: ChartPlan, _ suite: Suite, _ course: Course, seed: UInt64
-  ) throws -> Observation<Chart> {
-    for line in try course.bringUpToDate() { Screen.note(line) }
-    let progress = ProgressLine()
-    defer { progress.erase() }
-    Interrupt.beforeEnding { progress.erase() }
-    progress.begin("building \(suite.week)")
-    let runner = try WeekBuild(suite, in: course).runner(seed: seed) {
-      Screen.note("waiting for another build in this course folder")
-    }
-    progress.begin("drawing")
-    let chart = plan.make(runner)
-    Interrupt.stopHereIfPending()
-    return chart
-  }
-
-  /// Writes the page. Returns its address, or its path as seen from the current folder.
-  private static func keep(_ chart: Chart, _ stage: Stage, in course: Course) throws -> String {
-    let folder = course.hidden.appendingPathComponent("charts")
-    let name = "\(stage.id).html"
-    do {
-      try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
-      try ChartPage.html(chart).write(
-        to: folder.appendingPathComponent(name), atomically: true, encoding: .utf8)
-    } catch {
-      throw LabError(translatable: "cannot write .lab/charts/\(name): \(error.localizedDescription)")
-    }
-    return BrowserAddress.current.of(path: course.displayPath(".lab/charts/\(name)"))
+    let failure = try ChartRun.show(plan, of: stage, suite, in: course, seed: seed)
+    if let failure { throw ExitCodes.code(for: failure) }
   }
 
   // MARK: The charts there are

@@ -1,11 +1,13 @@
 import ArgumentParser
 import Builds
 import Curriculum
+import Demonstrations
+import Exercises
 import Foundation
 import Languages
 import Platform
+import StudentCommands
 import TerminalOutput
-import Verification
 import Weeks
 
 struct DemoCommand: ParsableCommand {
@@ -43,7 +45,8 @@ struct DemoCommand: ParsableCommand {
     let outcome = try demo.run()
     let flag = suite.language.id == ProgrammingLanguages.standard.id ? "" : " --\(suite.language.id)"
     Screen.say(
-      "To begin the course, type in an empty folder: lab start \(Lab.studentSettings.firstUnit + flag)")
+      "To begin the course, type in an empty folder: lab start \(Lab.context.studentSettings.firstUnit + flag)"
+    )
     if hasSolutions { Screen.say("To try grading on an invented class: lab demo --class sample") }
     if outcome != .passed { throw ExitCodes.code(for: outcome) }
   }
@@ -51,7 +54,7 @@ struct DemoCommand: ParsableCommand {
   /// The week in the selected language, or else in the first one that is installed.
   private func inLanguage(_ suite: Suite, prefersInterpreted: Bool = false) throws -> Suite {
     try programming.language?.requireNoBridge(for: "demo")
-    if programming.language != nil { return try programming.applied(to: suite) }
+    if programming.language != nil { return try programming.choice.applied(to: suite) }
     let preferred = prefersInterpreted ? suite.languages.filter(\.isInterpreted) : []
     return (preferred + suite.languages).first { (try? $0.tools()) != nil }.map(suite.written) ?? suite
   }
@@ -65,7 +68,7 @@ struct DemoCommand: ParsableCommand {
   }
 
   private func writeLecture(into path: String) throws {
-    let suite = try programming.applied(to: Lab.suite(week ?? Suites.core[0].week))
+    let suite = try programming.choice.applied(to: Lab.topics.suite(week ?? Suites.core[0].week))
     let code = try SolutionCopy(of: suite, mutant: mutant)
     _ = try code.writeCourse(to: newFolder(path, option: "--folder"), language: Lab.language(language))
     Screen.say("\(path)/\(suite.week)/ has the solution of every stage, so do not share it.")

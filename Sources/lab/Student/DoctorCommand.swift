@@ -1,6 +1,7 @@
 import ArgumentParser
 import Curriculum
 import Distribution
+import StudentCommands
 import TerminalOutput
 
 struct DoctorCommand: ParsableCommand {
@@ -10,8 +11,8 @@ struct DoctorCommand: ParsableCommand {
   @OptionGroup var programming: LanguageOption
 
   func run() throws {
-    let course = try? Lab.openCourse()
-    let started = course.map(Lab.startedSuites) ?? []
+    let course = try? Lab.context.openCourse()
+    let started = course.map(Lab.context.startedSuites) ?? []
 
     var isWell = true
     Doctor.examine(languages: programming.language.map { [$0] } ?? started.map(\.language), in: course) {

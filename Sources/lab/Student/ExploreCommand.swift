@@ -1,6 +1,7 @@
 import ArgumentParser
 import CourseFolder
 import Curriculum
+import Exercises
 import ModelChecker
 import Platform
 import Runner
@@ -58,7 +59,7 @@ struct ExploreCommand: ParsableCommand {
   }
 
   func run() throws {
-    let course = try Lab.openCourse()
+    let course = try Lab.context.openCourse()
     let (suite, stage) = try target(in: course)
     guard suite.kind == .project || nodes == nil && seed == nil else {
       throw UsageError("--nodes and --seed are only for projects")
@@ -79,14 +80,14 @@ struct ExploreCommand: ParsableCommand {
   }
 
   private func target(in course: Course) throws -> (Suite, stage: String) {
-    if let project = try Lab.project(in: course, named: stage) { return (project, project.week) }
-    let known = Lab.suites.flatMap(\.stages).filter { $0.exploration != nil }.map(\.id)
+    if let project = try Lab.context.project(in: course, named: stage) { return (project, project.week) }
+    let known = Lab.topics.suites.flatMap(\.stages).filter { $0.exploration != nil }.map(\.id)
     guard let name = stage?.prefix(while: { $0 != "." }).uppercased(), known.contains(name),
-      let week = Lab.suite(withStage: name)?.week
+      let week = Lab.topics.suite(withStage: name)?.week
     else {
       throw UsageError(
         "lab explore needs a project, or one of these stages: \(known.joined(separator: ", "))")
     }
-    return (try Lab.suite(in: course, named: week), name)
+    return (try Lab.context.suite(in: course, named: week), name)
   }
 }

@@ -1,5 +1,6 @@
 import ArgumentParser
 import Curriculum
+import Exercises
 import Foundation
 import StudentCommands
 import TerminalOutput
@@ -16,16 +17,16 @@ struct HintCommand: ParsableCommand {
   @Flag(help: "Show the hints that you have already seen.") var again = false
 
   func run() throws {
-    let course = try Lab.openCourse()
+    let course = try Lab.context.openCourse()
     if stage == nil, week == nil, var hunt = Hunt.of(course) {
       for line in try hunt.nextHint() { Screen.say(line) }
       return
     }
-    let named = week == nil ? stage.flatMap(Lab.suite(withStage:)) : nil
-    let agenda = try Lab.agenda(of: course)
+    let named = week == nil ? stage.flatMap(Lab.topics.suite(withStage:)) : nil
+    let agenda = try Lab.context.agenda(of: course)
     let suite =
-      try named.map { Lab.forReading($0, in: course) }
-      ?? Lab.suite(in: course, named: week, following: agenda)
+      try named.map { Lab.context.forReading($0, in: course) }
+      ?? Lab.context.suite(in: course, named: week, following: agenda)
     let lines: [Text]
     if stage != nil || suite.kind == .project {
       lines = try Hints.lines(stage ?? "", suite, course, again: again)

@@ -1,6 +1,7 @@
 import ArgumentParser
 import CourseFolder
 import Curriculum
+import Exercises
 import Foundation
 import Languages
 import Platform
@@ -55,9 +56,12 @@ struct RestoreCommand: ParsableCommand {
   }
 
   func run() throws {
-    if let receipt { return try restore(receipt: receipt) }
-    let course = try Lab.openCourse()
-    if Membership(of: course) != nil, Lab.startedSuites(in: course).isEmpty {
+    if receipt != nil { try Lab.context.refuseInHunt() }
+    let course = try Lab.context.openCourse()
+    if let receipt {
+      return try Membership(requiredOf: course).restore(receipt: receipt, among: Lab.topics.suites)
+    }
+    if Membership(of: course) != nil, Lab.context.startedSuites(in: course).isEmpty {
       Screen.note("To fetch code that you sent: lab restore --receipt NUMBER")
     }
     var choice = choice
@@ -76,7 +80,7 @@ struct RestoreCommand: ParsableCommand {
       throw UsageError("that file is in \(week), but that version is of \(history.week)")
     }
     if starter {
-      let suite = try Lab.suite(in: course, named: history.week)
+      let suite = try Lab.context.suite(in: course, named: history.week)
       guard suite.kind != .project else { throw UsageError("a project has no starter") }
       return try HistoryScreen(history).restoreStarter(of: suite, only: place?.path)
     }
@@ -89,7 +93,7 @@ struct RestoreCommand: ParsableCommand {
     let file = URL(fileURLWithPath: typed).standardized.pathComponents
     let root = course.folder.pathComponents
     let parts = file.starts(with: root) ? file.dropFirst(root.count) : []
-    let weeks = Lab.suites.map(\.week) + ProjectFolder.all(in: course).map(\.week)
+    let weeks = Lab.topics.suites.map(\.week) + ProjectFolder.all(in: course).map(\.week)
     guard let week = parts.first, weeks.contains(week) else { return (nil, typed) }
     return (week, parts.dropFirst().joined(separator: "/"))
   }
@@ -103,7 +107,7 @@ struct VersionArgument: ParsableArguments {
 
   /// The unit's history, and the version; nil if nothing has passed there.
   func resolve() throws -> (history: SourceHistory, version: SourceVersion?) {
-    let course = try Lab.openCourse()
+    let course = try Lab.context.openCourse()
     let store = try ProgressStore(file: course.database)
     if let number = version.flatMap({ Int64($0) }) {
       guard let found = try store.sourceVersion(number) else {
@@ -113,7 +117,7 @@ struct VersionArgument: ParsableArguments {
     }
     // These are known even if their folder is gone.
     let tested = try store.places().map(\.week)
-    let suite = version.flatMap(Lab.suite(withStage:))
+    let suite = version.flatMap(Lab.topics.suite(withStage:))
     let stage = try suite?.stage(named: String((version ?? "").prefix { $0 != "." })).id
     let week = try suite?.week ?? week(in: course, tested: tested)
     return (
@@ -125,7 +129,7 @@ struct VersionArgument: ParsableArguments {
   static func require(_ version: SourceVersion?, of week: String) throws -> SourceVersion {
     guard let version else {
       Screen.note("No such pass is stored yet. To list the versions: lab restore \(week) --list")
-      if Membership(of: try Lab.openCourse()) != nil {
+      if Membership(of: try Lab.context.openCourse()) != nil {
         Screen.note("To fetch code that you sent: lab restore --receipt NUMBER")
       }
       throw ExitCodes.nothingRun
@@ -136,9 +140,9 @@ struct VersionArgument: ParsableArguments {
   private func week(in course: Course, tested: [String]) throws -> String {
     if let version {
       let name = version.trimmingCharacters(in: ["/"])
-      return try tested.contains(name) ? name : Lab.suite(in: course, named: version).week
+      return try tested.contains(name) ? name : Lab.context.suite(in: course, named: version).week
     }
-    let here = try Lab.project(in: course, named: nil) ?? Lab.currentWeek(in: course)
-    return try here?.week ?? tested.first ?? Lab.suite(in: course, named: nil).week
+    let here = try Lab.context.project(in: course, named: nil) ?? Lab.context.currentWeek(in: course)
+    return try here?.week ?? tested.first ?? Lab.context.suite(in: course, named: nil).week
   }
 }

@@ -1,6 +1,7 @@
 import ArgumentParser
 import CourseFolder
 import Curriculum
+import Exercises
 import Foundation
 import Platform
 import StudentCommands
@@ -21,7 +22,7 @@ struct HuntCommand: ParsableCommand {
   @Option(help: "Decides which bug is planted, hexadecimal.") var seed: String?
 
   func run() throws {
-    let here = try Lab.openCourse()
+    let here = try Lab.context.openCourse()
     let current = Hunt.of(here)
     let course = current?.owner ?? here
     let hunts = Hunt.all(of: course)
@@ -51,12 +52,12 @@ struct HuntCommand: ParsableCommand {
   }
 
   private func start(_ name: String, in course: Course) throws {
-    let week = Lab.suite(withStage: name)
+    let week = Lab.topics.suite(withStage: name)
     guard let stage = week?.stages.first(where: { $0.id == name.uppercased() }) else {
-      let stages = Lab.startedSuites(in: course).flatMap(\.stages).map(\.id).joined(separator: ", ")
+      let stages = Lab.context.startedSuites(in: course).flatMap(\.stages).map(\.id).joined(separator: ", ")
       throw UsageError("there is no stage \"\(name)\". Your weeks have: \(stages)")
     }
-    let suite = try Lab.suite(in: course, named: week?.week)
+    let suite = try Lab.context.suite(in: course, named: week?.week)
     guard suite.exercise == nil else { throw UsageError("this does not work in an exercise") }
     try suite.language.requireNoBridge(for: "hunt")
     Interrupt.catchAll()

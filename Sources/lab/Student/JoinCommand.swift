@@ -1,5 +1,6 @@
 import ArgumentParser
 import CourseFolder
+import Exercises
 import Localization
 import Platform
 import StudentCommands
@@ -21,8 +22,8 @@ struct JoinCommand: ParsableCommand {
   @Flag(help: "Stop sending anything, and delete the token.") var leave: Bool = false
 
   func run() throws {
-    try Lab.refuseInHunt()
-    Lab.useCourseLanguage()
+    try Lab.context.refuseInHunt()
+    Lab.context.useCourseLanguage()
     guard let address else { return try showOrLeave() }
     guard !leave else { throw UsageError("--leave takes no address or code") }
     let typed = code == ["-"] ? readLine() ?? "" : code.joined()
@@ -42,7 +43,7 @@ struct JoinCommand: ParsableCommand {
         "\(server.url) is not encrypted, so others on this network could read your token and what you hand in."
       )
     }
-    try Lab.restoreClone()
+    try Lab.context.restoreClone()
     let course = try Course.destination(from: Lab.currentFolder)
     let membership = try Membership(joining: server, JoinRequest(code: typed, name: name), in: course)
     describe(membership)
@@ -53,17 +54,20 @@ struct JoinCommand: ParsableCommand {
         that lab join shows in your first folder, or ask your instructor to merge both.
         """)
     }
-    do { try membership.synchronize(suites: Lab.suites) } catch { Screen.warn(Text(describing: error)) }
+    do { try membership.synchronize(suites: Lab.topics.suites) } catch {
+      Screen.warn(Text(describing: error))
+    }
     membership.markUpdatesSeen()
-    guard Lab.startedSuites(in: course).isEmpty else { return }
+    guard Lab.context.startedSuites(in: course).isEmpty else { return }
     Screen.say(
-      "\n" + ((try? Lab.agenda(of: course))?.next(from: nil)?.invitation ?? "To begin, type: lab start"))
+      "\n"
+        + ((try? Lab.context.agenda(of: course))?.next(from: nil)?.invitation ?? "To begin, type: lab start"))
   }
 
   private static func isCode(_ word: String) -> Bool { word.wholeMatch(of: /[0-9A-Z]{5}-[0-9A-Z]{5}/) != nil }
 
   private func showOrLeave() throws {
-    let membership = try Membership(requiredOf: Lab.openCourse())
+    let membership = try Membership(requiredOf: Lab.context.openCourse())
     guard leave else { return describe(membership) }
     try membership.leave()
     Screen.say(
@@ -97,5 +101,7 @@ struct ReportCommand: ParsableCommand {
     commandName: "report", abstract: "Send your progress to the server that you have joined.",
     shouldDisplay: false)
 
-  func run() throws { try Membership(requiredOf: Lab.openCourse()).reportPatiently(suites: Lab.suites) }
+  func run() throws {
+    try Membership(requiredOf: Lab.context.openCourse()).reportPatiently(suites: Lab.topics.suites)
+  }
 }

@@ -3,6 +3,7 @@ import CourseFolder
 import Curriculum
 import Languages
 import Projects
+import StudentCommands
 import TerminalOutput
 import Weeks
 
@@ -24,19 +25,19 @@ struct NewCommand: ParsableCommand {
   @OptionGroup var programming: LanguageOption
 
   func run() throws {
-    try Lab.refuseInHunt()
+    try Lab.context.refuseInHunt()
     let language = try Lab.language(language)
-    if let language { Language.select(language.rawValue) } else { Lab.useCourseLanguage() }
+    if let language { Language.select(language.rawValue) } else { Lab.context.useCourseLanguage() }
     let name = name.hasSuffix("/") ? String(name.dropLast()) : name
     if exercise { return try writeExercise(named: name) }
-    try Lab.restoreClone()
-    try Lab.createCourseOfCurrentProject()
+    try Lab.context.restoreClone()
+    try Lab.context.createCourseOfCurrentProject()
     let parent = (try? Course.containing(Lab.currentFolder))?.folder ?? Lab.currentFolder
     try ProjectFolder.validate(name, in: parent, beside: Suites.all)
     let project = Suite.project(named: name)
-    let wanted = try programming.applied(to: project, startingIn: Course(folder: parent))
+    let wanted = try programming.choice.applied(to: project, startingIn: Course(folder: parent), Lab.context)
     for line in try Course.start(wanted, in: parent, language: language) { Screen.say(line) }
-    let course = try Lab.openCourse()
+    let course = try Lab.context.openCourse()
     let suite = course.asStarted(project)
     try suite.language.prepare(course)
     let folder = course.displayPrefix(of: suite)

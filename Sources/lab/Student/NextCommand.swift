@@ -1,6 +1,7 @@
 import ArgumentParser
 import CourseFolder
 import Curriculum
+import Exercises
 import Platform
 import Runner
 import StudentCommands
@@ -25,14 +26,14 @@ struct NextCommand: ParsableCommand {
   @Option(help: "The language, en or ko, if not the course's own.") var language: String?
 
   func run() throws {
-    try Lab.refuseInHunt()
-    var course = try Lab.openCourse()
+    try Lab.context.refuseInHunt()
+    var course = try Lab.context.openCourse()
     course.requestedLanguage = try Lab.language(language)
     Language.select(course.language.rawValue)
-    let agenda = try Lab.agenda(of: course)
-    let weekAsStage = stage.flatMap { try? Lab.suite($0) }?.week
-    let namedWeek = week ?? weekAsStage ?? stage.flatMap(Lab.suite(withStage:))?.week
-    let suite = try Lab.suite(in: course, named: namedWeek, following: agenda)
+    let agenda = try Lab.context.agenda(of: course)
+    let weekAsStage = stage.flatMap { try? Lab.topics.suite($0) }?.week
+    let namedWeek = week ?? weekAsStage ?? stage.flatMap(Lab.topics.suite(withStage:))?.week
+    let suite = try Lab.context.suite(in: course, named: namedWeek, following: agenda)
     guard suite.kind != .project else { throw UsageError("a project has no steps. See: lab read projects") }
     var entry =
       agenda.inProgress(in: suite.week) ?? namedWeek.flatMap { _ in agenda.next(in: suite.week) }
@@ -46,7 +47,7 @@ struct NextCommand: ParsableCommand {
   }
 
   private func check(_ entry: Agenda.Entry, of agenda: Agenda, in course: Course) throws {
-    let suite = try Lab.suite(in: course, named: entry.suite.week)
+    let suite = try Lab.context.suite(in: course, named: entry.suite.week)
     course.warnIfInCopy(of: suite, from: Lab.currentFolder)
     if let missing = entry.stage.needs.first(where: { !agenda.doneStages.contains($0) }) {
       Screen.warn("\(entry.stage.id) builds on \(missing), which has not passed yet: lab next \(missing)")

@@ -3,6 +3,7 @@ import Builds
 import CourseFolder
 import Curriculum
 import Diagnosis
+import Exercises
 import Foundation
 import Languages
 import Platform
@@ -63,7 +64,7 @@ struct ReplayCommand: ParsableCommand {
   }
 
   func run() throws {
-    let course = try Lab.openCourse()
+    let course = try Lab.context.openCourse()
     let store = try ProgressStore(file: course.database)
     var record = try record(in: store, of: ProjectFolder.containing(Lab.currentFolder)?.lastPathComponent)
     if failure == nil, let shown = try LastFailure(in: course)?.record(in: store), shown.run == record.run {
@@ -73,7 +74,7 @@ struct ReplayCommand: ParsableCommand {
     Interrupt.catchAll()
     let suite = try suite(named: record.week, in: course)
     Language.select(names: suite.codeNames)
-    try Lab.prepareToRun(suite, in: course)
+    try Lab.context.prepareToRun(suite, in: course)
     course.warnIfInCopy(of: suite, from: Lab.currentFolder)
     let failure = try RecordedFailure(record, in: suite, isWhole: whole)
     let result = try Replay(view, events: events).run(failure, in: course)
@@ -84,7 +85,7 @@ struct ReplayCommand: ParsableCommand {
   }
 
   private func search(_ failure: RecordedFailure, in course: Course) throws -> ExitCode {
-    let run = try TestRun(of: failure.suite, in: course, following: Lab.agenda(of: course))
+    let run = try TestRun(of: failure.suite, in: course, following: Lab.context.agenda(of: course))
     return ExitCodes.code(for: try OutdatedFailure(failure).search(with: run))
   }
 
@@ -98,8 +99,8 @@ struct ReplayCommand: ParsableCommand {
   }
 
   private func suite(named name: String, in course: Course) throws -> Suite {
-    guard let project = try Lab.project(in: course, named: name) else {
-      guard let week = Lab.suites.first(where: { $0.week == name }) else {
+    guard let project = try Lab.context.project(in: course, named: name) else {
+      guard let week = Lab.topics.suites.first(where: { $0.week == name }) else {
         throw UsageError("the failure belongs to \(name)/, which is no longer in this course folder")
       }
       return course.asStarted(week)
@@ -122,7 +123,7 @@ struct ReplayCommand: ParsableCommand {
     if let project, let own = try store.latestFailure(of: "\(project).\(failure)") { return own }
     if let latest = try store.latestFailure(of: failure) { return latest }
     // A name that no scenario has is told with those that are like it.
-    if let suite = Lab.suite(withStage: failure) { _ = try suite.selection([failure]) }
+    if let suite = Lab.topics.suite(withStage: failure) { _ = try suite.selection([failure]) }
     throw UsageError(
       "no failure of \(failure) is recorded. The saved ones are in .lab/failures, in the course folder")
   }

@@ -1,6 +1,7 @@
 import ArgumentParser
 import CourseFolder
 import Curriculum
+import Exercises
 import Foundation
 import ProgressDatabase
 import Projects
@@ -26,22 +27,22 @@ struct StatusCommand: ParsableCommand {
   }
 
   func run() throws {
-    let here = try Lab.openCourse()
+    let here = try Lab.context.openCourse()
     let course = Hunt.of(here)?.owner ?? here
     let hunts = HuntCounts(of: course)
-    let named = try week.map { try Lab.suite(in: course, named: Lab.suite($0).week).week }
+    let named = try week.map { try Lab.context.suite(in: course, named: Lab.topics.suite($0).week).week }
     let projects = ProjectFolder.all(in: course).map(\.week)
     // First, because it may bring new settings.
-    let workshop = Membership(of: course).map { WorkshopStatus(asking: $0, suites: Lab.suites) }
-    let settings = try StudentSettings(in: course, suites: Lab.suites)
-    let installed = Lab.startedSuites(in: course)
+    let workshop = Membership(of: course).map { WorkshopStatus(asking: $0, suites: Lab.topics.suites) }
+    let settings = try StudentSettings(in: course, suites: Lab.topics.suites)
+    let installed = Lab.context.startedSuites(in: course)
     let listed = settings.units.compactMap { unit in installed.first { $0.week == unit.week } }
     let started = listed + installed.filter { settings.isPractice($0.week) }
-    let missingUnits = course.missingUnits(among: Lab.suites).filter { !projects.contains($0) }
+    let missingUnits = course.missingUnits(among: Lab.topics.suites).filter { !projects.contains($0) }
     // The workshop's lines name the exercises that its settings have.
     warn(ofMissing: missingUnits + (workshop == nil ? settings.settings.skippedNames : []))
-    let agenda = try Agenda(settings, suites: Lab.suites, in: course)
-    let current = named ?? Lab.currentWeek(in: course)?.week ?? agenda.currentWeek
+    let agenda = try Agenda(settings, suites: Lab.topics.suites, in: course)
+    let current = named ?? Lab.context.currentWeek(in: course)?.week ?? agenda.currentWeek
     let levels = Suites.maturityLevels
     let levelStages = levels.flatMap(\.stages).map(\.id)
     let currentStages = started.first { $0.week == current }?.stages.map(\.id) ?? []
@@ -84,7 +85,7 @@ struct StatusCommand: ParsableCommand {
     }
     if let line = hunts.text { Screen.say(line) }
     guard let workshop else { return }
-    let language = course.latestProgrammingLanguage(among: Lab.suites)?.id
+    let language = course.latestProgrammingLanguage(among: Lab.topics.suites)?.id
     for line in [""] + workshop.lines(in: settings.settings.timeZone, programmingLanguage: language) {
       Screen.say(line)
     }

@@ -1,6 +1,7 @@
 import ArgumentParser
 import CourseFolder
 import Curriculum
+import Exercises
 import Foundation
 import Platform
 import Projects
@@ -62,16 +63,16 @@ struct TestCommand: ParsableCommand {
   }
 
   func run() throws {
-    let course = try Lab.openCourse()
+    let course = try Lab.context.openCourse()
     let named = try week ?? work(namedIn: course)
-    let agenda = try Lab.agenda(of: course)
-    let suite = try Lab.suite(in: course, named: named, following: agenda)
+    let agenda = try Lab.context.agenda(of: course)
+    let suite = try Lab.context.suite(in: course, named: named, following: agenda)
     try suite.requireRunnable()
     if named == nil, names.isEmpty, !all, agenda.isLeftOut(suite.week) {
       Screen.warn("Your course assigns no stage of \(suite.week), so these results do not count.")
     }
     course.warnIfInCopy(of: suite, from: Lab.currentFolder)
-    if named == nil { try Lab.announceChoice(of: suite, in: course) }
+    if named == nil { try Lab.context.announceChoice(of: suite, in: course) }
     if let own = ProjectFolder.containing(Lab.currentFolder)?.lastPathComponent, own != suite.week {
       Screen.note("using \(suite.week)/, not \(own)/. A scenario of \(own)/ has the full name \(own).NAME")
     }
@@ -120,24 +121,24 @@ struct TestCommand: ParsableCommand {
 
   /// The week or project that the names belong to, if they say.
   private func work(namedIn course: Course) throws -> String? {
-    if let project = try names.compactMap({ try Lab.project(in: course, named: $0) }).first {
+    if let project = try names.compactMap({ try Lab.context.project(in: course, named: $0) }).first {
       return project.week
     }
     // A project's scenario may be called "weekly", or like an exercise.
     let isInProject = ProjectFolder.containing(Lab.currentFolder) != nil
     guard isInProject, let name = weekAmongNames else { return weekAmongNames }
-    return (try? Lab.suite(name)).flatMap { $0.exercise == nil ? name : nil }
+    return (try? Lab.topics.suite(name)).flatMap { $0.exercise == nil ? name : nil }
   }
 
   /// The week that the names on the line speak of, if they do.
   private var weekAmongNames: String? {
     names.first(where: Self.isWeek)
-      ?? names.lazy.compactMap { Lab.suite(withStage: $0)?.week }.first
+      ?? names.lazy.compactMap { Lab.topics.suite(withStage: $0)?.week }.first
   }
 
   private static func isWeek(_ name: String) -> Bool {
     name.lowercased().hasPrefix("week")
-      || Lab.suites.contains { [$0.week, $0.week + "/"].contains(name.lowercased()) }
+      || Lab.topics.suites.contains { [$0.week, $0.week + "/"].contains(name.lowercased()) }
   }
 
   private func checkIsWritable(_ path: String) throws {

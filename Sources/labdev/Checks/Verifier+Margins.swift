@@ -23,7 +23,8 @@ extension Verifier {
       let design = measured == reference ? "solution" : measured.name
       let course = try measured.course(of: suite)
       Screen.note("measuring \(design)")
-      let runner = try WeekBuild(suite, in: course, .release).runner(seed: base, mode: .verification(keeping: .measurements))
+      let runner = try WeekBuild(suite, in: course, .release).runner(
+        seed: base, mode: .verification(keeping: .measurements))
       for scenario in try scenarios(for: measured.patch, suite) {
         // A scenario that measures nothing in its first run has no budget.
         guard !runner.run(scenario, seeds: 1).measurements.isEmpty else { continue }
@@ -43,7 +44,8 @@ extension Verifier {
       let (bound, margin) = Self.describe(worst.measurement)
       let own = needs.first { $0.design == "solution" }.map { "\($0.measurement.value)" } ?? "-"
       let cells = [
-        first.scenario, first.measurement.quantity.localized, bound, own, "\(worst.measurement.value)", margin, worst.design,
+        first.scenario, first.measurement.quantity.localized, bound, own, "\(worst.measurement.value)",
+        margin, worst.design,
       ]
       Screen.say(verbatim: layout.line(cells))
     }

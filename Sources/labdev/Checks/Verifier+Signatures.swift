@@ -1,6 +1,7 @@
 import Builds
 import Curriculum
 import Foundation
+import KnownBugs
 import Languages
 import Runner
 import TerminalOutput

@@ -1,9 +1,9 @@
 import ArgumentParser
 import Curriculum
+import Exercises
 import Foundation
 import Languages
 import Platform
-import Projects
 import TerminalOutput
 import Weeks
 

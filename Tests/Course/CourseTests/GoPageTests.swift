@@ -1,8 +1,8 @@
 import CourseFolder
 import Curriculum
+import Exercises
 import Foundation
 import Languages
-import Projects
 import Testing
 import Weeks
 

@@ -49,7 +49,8 @@ struct RequirementListTests {
 
   @Test func `An old failure gets its requirements' ids and its property's later name`() throws {
     let renamed = try #require(try OldFailure(message: "One vote a term: n1 voted twice", week: "week1"))
-    #expect(renamed.message == "One vote per term: n1 voted twice" && renamed.requirementID == "one-vote-per-term")
+    #expect(
+      renamed.message == "One vote per term: n1 voted twice" && renamed.requirementID == "one-vote-per-term")
     let shared = try OldFailure(message: "No progress: no leader: n1 waits", week: "week1")
     let titles = Suites.week1.requirements.cited(by: shared?.requirementID).map(\.title.english)
     #expect(titles == ["No progress: no leader", "No progress: no leader"])
@@ -67,7 +68,9 @@ struct RequirementListTests {
 
   @Test func TEMPORARY() throws {
     for suite in Suites.all {
-      for line in try String(contentsOfFile: "/tmp/w/oldprops/\(suite.week).tsv", encoding: .utf8).split(separator: "\n").dropFirst() {
+      for line in try String(contentsOfFile: "/tmp/w/oldprops/\(suite.week).tsv", encoding: .utf8).split(
+        separator: "\n"
+      ).dropFirst() {
         let cells = line.split(separator: "\t").map(String.init)
         #expect(suite.requirements.first { $0.title.english == cells[1] }?.id == cells[0])
       }

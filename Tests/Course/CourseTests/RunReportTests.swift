@@ -129,10 +129,11 @@ struct RunReportTests {
   ) throws {
     let folder = try Scratch.folder()
     let (file, link) = (folder.appendingPathComponent(name), folder.appendingPathComponent("link.xml"))
-    #expect(OutputKind.junit.mayReplace(file.path))
+    func mayReplace(_ path: String) -> Bool { (try? OutputFile(path, kind: .junit)) != nil }
+    #expect(mayReplace(file.path))
     try Data(content.utf8).write(to: file)
     try FileManager.default.createSymbolicLink(at: link, withDestinationURL: file)
-    #expect([file.path, link.path].map(OutputKind.junit.mayReplace) == [isReplaced, isReplaced])
+    #expect([file.path, link.path].map(mayReplace) == [isReplaced, isReplaced])
   }
 }
 

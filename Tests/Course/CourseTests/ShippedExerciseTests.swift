@@ -2,7 +2,6 @@ import CourseFolder
 import Curriculum
 import Foundation
 import Localization
-import Projects
 import Runner
 import TestSupport
 import Testing

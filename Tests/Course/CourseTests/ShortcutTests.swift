@@ -1,8 +1,8 @@
 import Curriculum
+import Exercises
 import Foundation
 import Languages
 import Platform
-import Projects
 import TestSupport
 import Testing
 import Verification

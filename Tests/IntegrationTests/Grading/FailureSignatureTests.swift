@@ -3,10 +3,10 @@ import Checkers
 import CourseFolder
 import Curriculum
 import Foundation
+import KnownBugs
 import Languages
 import Runner
 import Testing
-import Verification
 import Weeks
 
 struct FailureSignatureTests {

@@ -121,7 +121,8 @@ struct WorkshopErrorTests {
     let good = RunningWorkshop.archive("all")
     let cases: [(String, Data, Int)] = [
       ("week1", Data(), 422), ("week1", Data("# v2 git bundle\n".utf8), 422), ("week1", good.prefix(60), 422),
-      ("week1", Zlib.compress(bomb.finished(), as: .gzip), 422), ("week2", good, 422), ("hw9", good, 422), ("..", good, 422),
+      ("week1", Zlib.compress(bomb.finished(), as: .gzip), 422), ("week2", good, 422), ("hw9", good, 422),
+      ("..", good, 422),
       ("week1", Data(count: WorkshopProtocol.maxUploadBytes + 1), 413),
     ]
     for (work, body, status) in cases {

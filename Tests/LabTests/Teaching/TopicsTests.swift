@@ -30,8 +30,10 @@ struct TopicsTests {
   }
 
   @Test(arguments: [
-    ("topics: [week1, wek2]", #"course.yaml:1: there is no unit or stage "wek2". Did you mean: week2"#),
-    ("topics:\n- 1A\n- leases", #"course.yaml:3: there is no unit or stage "leases". The units are: week0"#),
+    ("topics: [week1, wek2]", #"course.yaml:1: there is no topic or stage "wek2". Did you mean: week2"#),
+    (
+      "topics:\n- 1A\n- leases", #"course.yaml:3: there is no topic or stage "leases". The topics are: week0"#
+    ),
     ("topics:\n- 1A\n- 2A\n- 1a", #"course.yaml:4: "topics" lists 1A twice"#),
     ("topics: [week1, 1B]", "both week1 and its stage 1B"),
     ("topics: [1B, week1]", "both week1 and its stage 1B"),
@@ -78,7 +80,7 @@ struct TopicsTests {
   func `Students get the same topics and deadlines`(calendar: CourseCalendar) throws {
     let own = try schedule(calendar.settings(startingOn: Date(timeIntervalSince1970: 2e9), in: .gmt))
     let other = try schedule(own.settings.publicText)
-    #expect(try other.settings.topics == #require(own.settings.topics))
+    #expect(own.settings.topics != nil && other.settings.topics == own.settings.topics)
     #expect(other.assignmentsWithPoints.map(\.stages) == own.assignmentsWithPoints.map(\.stages))
     #expect(other.assignmentsWithPoints.map(\.rules.due) == own.assignmentsWithPoints.map(\.rules.due))
     #expect(CourseTotal(other).maxPoints == CourseTotal(own).maxPoints && other.settings.warnings == [])

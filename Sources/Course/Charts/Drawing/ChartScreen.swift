@@ -65,7 +65,8 @@ public enum ChartScreen {
     private func cut(_ text: Text) -> String { text.shortened(toColumns: cellColumns) }
 
     private func row(_ title: Text, _ cells: [String]) -> String {
-      let layout = TableLayout(widths: [0, titleColumns] + cells.map { _ in cellColumns }, gap: ChartScreen.gap)
+      let layout = TableLayout(
+        widths: [0, titleColumns] + cells.map { _ in cellColumns }, gap: ChartScreen.gap)
       return layout.line(["", title.shortened(toColumns: titleColumns)] + cells)
     }
   }

@@ -13,6 +13,9 @@ package enum Manual {
   /// The page that `lab read api` shows in a unit without an API page of its own.
   package static let nodeAPI: String = "node-api"
 
+  /// The folder of the pages about changing `lab`, among the course files. Students do not get it.
+  package static let contributorFolder: String = "Manual/Contributor"
+
   /// The folder of the screenshots.
   package static let imageFolder: String = "Images"
 
@@ -20,7 +23,7 @@ package enum Manual {
   package static let studentPages: [String] = [
     "student-guide", "install", nodeAPI, "json-protocol", "explore", "project-tutorial", "projects",
     "final-projects",
-    "upgrading",
+    "upgrading", "changelog",
     "cluster-api", "history-format", "test-json", "status-json", "trace-json",
   ]
 

@@ -1,7 +1,7 @@
 import Checkers
 
 extension Requirement {
-  static let retriesGetTheSameResult = Requirement(
+  package static let retriesGetTheSameResult = Requirement(
     "retries-get-the-same-result", stage: nil, title: "A retry gets the same result",
     sentence: "A write takes effect once, so all successful replies to its attempts report the same result.")
 }

@@ -2,7 +2,7 @@
 @_spi(Checker) import Runner
 
 /// The code that chooses the clients' requests, and says what they did.
-protocol ClientCode: AnyObject {
+package protocol ClientCode: AnyObject {
   /// A request and its target; nil to send none.
   func request(in turn: ProjectTurn) throws -> (node: Int, body: [UInt8])?
   /// An entry per request that was sent.
@@ -11,21 +11,22 @@ protocol ClientCode: AnyObject {
 
 /// In a project, that code is part of the program.
 extension Trial: ClientCode {
-  func request(in turn: ProjectTurn) throws -> (node: Int, body: [UInt8])? {
+  package func request(in turn: ProjectTurn) throws -> (node: Int, body: [UInt8])? {
     try nextRequest(turn).map { ($0.node, $0.body.wireBytes) }
   }
 
-  func history() throws -> [ProjectHistoryEntry?] { try ask(.history) }
+  package func history() throws -> [ProjectHistoryEntry?] { try ask(.history) }
 
   /// The workload's turn with this number. `node` is the default target.
-  func turn(_ number: Int, in scenario: String, from client: Int, to node: Int, isFinal: Bool) -> ProjectTurn
+  package func turn(_ number: Int, in scenario: String, from client: Int, to node: Int, isFinal: Bool)
+    -> ProjectTurn
   {
     let seed = Int(truncatingIfNeeded: Mixing.combine(seed, UInt64(number)))
     return ProjectTurn(
       scenario: scenario, client: client, number: number, node: node, seed: seed, isFinal: isFinal)
   }
 
-  func nextRequest(_ turn: ProjectTurn) throws -> ProjectCall? {
+  package func nextRequest(_ turn: ProjectTurn) throws -> ProjectCall? {
     let call: ProjectCall? = try ask(.nextRequest, turn)
     if let target = call?.node, !nodes.contains(target) {
       throw Undecided("The workload chose the node n\(target), but this run has only n1 to n\(nodeCount).")
@@ -34,5 +35,5 @@ extension Trial: ClientCode {
   }
 
   /// The nodes that are not provided.
-  var ownNodes: ClosedRange<Int> { nodeCount - firstMembers + 1...nodeCount }
+  package var ownNodes: ClosedRange<Int> { nodeCount - firstMembers + 1...nodeCount }
 }

@@ -3,13 +3,13 @@ import Checkers
 import Runner
 
 /// Hands a project's client history to one of the course's checkers.
-enum HistoryModel: Sendable {
+package enum HistoryModel: Sendable {
   case linearizable
   case transactions(IsolationLevel)
 
   typealias Entry = Checkers.Operation<[ProjectHistoryEntry.Step], Void>
 
-  init?(_ name: String) {
+  package init?(_ name: String) {
     if name == ProjectManifest.linearizable {
       self = .linearizable
     } else if let level = IsolationLevel.allCases.first(where: { String(describing: $0) == name }) {
@@ -19,7 +19,7 @@ enum HistoryModel: Sendable {
     }
   }
 
-  var requirement: Requirement {
+  package var requirement: Requirement {
     switch self {
     case .linearizable: .linearizableHistory
     case .transactions(let level): level.requirement

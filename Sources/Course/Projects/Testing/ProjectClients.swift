@@ -4,7 +4,7 @@ import Runner
 import Workloads
 
 /// Gives a project's or an exercise's workload its turns, and keeps the times of the requests.
-final class ProjectClients: Checker {
+package final class ProjectClients: Checker {
   private struct Request {
     let body: [UInt8]
     /// When its client stopped waiting and sent another request.
@@ -15,14 +15,14 @@ final class ProjectClients: Checker {
   private typealias Sent = ClientOperation<Request>
 
   /// The name under which a run's tally counts the histories in which two clients sent equal requests.
-  static let equalRequestsCount: String = "equal-requests"
+  package static let equalRequestsCount: String = "equal-requests"
 
   private static let timeoutMicroseconds: Int = 500_000
   /// Close to a round trip, so that requests both overlap and closely follow replies.
   private static let maxGapMilliseconds: Int = 15
 
   /// Whether one client's equal requests are attempts at one operation.
-  var mergesRetries: Bool = false
+  package var mergesRetries: Bool = false
   private let code: any ClientCode
   private let trial: Trial
   private let plan: ProjectManifest.Scenario
@@ -36,7 +36,7 @@ final class ProjectClients: Checker {
   /// Apart from the nemesis's choices, so that removing a fault does not change the requests.
   private var random: RandomStream
 
-  init(_ trial: Trial, _ plan: ProjectManifest.Scenario, model: HistoryModel?, code: any ClientCode) {
+  package init(_ trial: Trial, _ plan: ProjectManifest.Scenario, model: HistoryModel?, code: any ClientCode) {
     self.code = code
     self.trial = trial
     self.plan = plan
@@ -45,10 +45,10 @@ final class ProjectClients: Checker {
     random = RandomStream(seed: Mixing.combine(trial.seed, stableHash("clients")))
   }
 
-  var hasSent: Bool { !requests.isEmpty }
+  package var hasSent: Bool { !requests.isEmpty }
 
   /// Sends a burst of requests, and then waits.
-  func work(milliseconds: Int) throws {
+  package func work(milliseconds: Int) throws {
     for _ in 0..<(plan.clients == 0 ? 0 : random.next(in: 1...2 * plan.clients)) {
       let (client, node) = (random.next(in: 1...plan.clients), random.next(in: trial.ownNodes))
       let gap = random.next(in: 0...Self.maxGapMilliseconds)
@@ -62,7 +62,7 @@ final class ProjectClients: Checker {
   }
 
   /// Offers a request to each node in turn, and requires its reply.
-  func sendFinalRequests() throws {
+  package func sendFinalRequests() throws {
     for node in trial.nodes where plan.clients > 0 && trial.isUp[node] {
       turns += 1
       let client = (node - 1) % plan.clients + 1
@@ -73,7 +73,7 @@ final class ProjectClients: Checker {
   }
 
   /// Throws `NotExercised` if the run has shown nothing.
-  func requireActivity() throws {
+  package func requireActivity() throws {
     guard plan.clients > 0 else { return }
     guard !trial.answeredRequests.isEmpty else {
       throw NotExercised("No request got a reply, so nothing was tested.")
@@ -85,7 +85,7 @@ final class ProjectClients: Checker {
     }
   }
 
-  func checkHistory() throws {
+  package func checkHistory() throws {
     guard let model, trial.answeredRequests.count > checkedReplies else { return }
     checkedReplies = trial.answeredRequests.count
     let attempts = zip(requests, try code.history()).compactMap { sent, entry in
@@ -165,7 +165,7 @@ final class ProjectClients: Checker {
   }
 
   /// Sends a request. Its client gives up on the previous one.
-  func send(_ body: [UInt8], from client: Int, to node: Int) {
+  package func send(_ body: [UInt8], from client: Int, to node: Int) {
     unansweredRequest(of: client)?.details.abandonedMicroseconds = trial.nowMicroseconds
     let sent = pool.open(Request(body: body), by: client - 1)
     requests.append(sent)
@@ -175,7 +175,7 @@ final class ProjectClients: Checker {
   }
 
   /// Waits for the reply to the last request, and throws if it is required and does not come.
-  func awaitReply(withinMilliseconds limit: Int, requiredBy requirement: Requirement?) throws {
+  package func awaitReply(withinMilliseconds limit: Int, requiredBy requirement: Requirement?) throws {
     guard let request = requests.last?.attempts.first else { return }
     let start = trial.nowMilliseconds
     let isAnswered = try trial.advance(until: { request.isAnswered }, withinMilliseconds: limit)

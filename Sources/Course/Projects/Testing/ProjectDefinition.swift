@@ -4,7 +4,7 @@ import Languages
 @_spi(Checker) import Runner
 
 /// What a project's program declares, validated.
-struct ProjectDefinition: Sendable {
+package struct ProjectDefinition: Sendable {
   let scenarios: [ProjectManifest.Scenario]
   /// The invariants and goals, in the manifest's order.
   let checks: [Requirement]
@@ -89,7 +89,7 @@ struct ProjectDefinition: Sendable {
     return problems
   }
 
-  static func problems(in scenario: ProjectManifest.Scenario) -> [Text] {
+  package static func problems(in scenario: ProjectManifest.Scenario) -> [Text] {
     var problems: [Text] = []
     func require(_ name: String, _ values: [Int], in range: ClosedRange<Int>, unit: String = "") {
       if values.isEmpty { problems.append("\(name) is empty") }

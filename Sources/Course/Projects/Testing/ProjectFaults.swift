@@ -3,7 +3,7 @@ import Runner
 import Workloads
 
 /// The course's nemesis, limited to the faults that a project's scenario has chosen.
-final class ProjectFaults {
+package final class ProjectFaults {
   private let trial: Trial
   private let plan: ProjectManifest.Scenario
   private let kinds: Set<AnyProject.Fault>
@@ -15,7 +15,7 @@ final class ProjectFaults {
   private var doomed: Int?
 
   /// - Parameter outageSeconds: How long a lasting fault keeps a node down or cut off.
-  init(_ trial: Trial, _ plan: ProjectManifest.Scenario, outageSeconds: Int = 0) {
+  package init(_ trial: Trial, _ plan: ProjectManifest.Scenario, outageSeconds: Int = 0) {
     self.trial = trial
     self.plan = plan
     kinds = Set(plan.faults.compactMap(AnyProject.Fault.init))
@@ -36,7 +36,7 @@ final class ProjectFaults {
     nemesis.didHeal = { [unowned self] in resume() }
   }
 
-  func run(rounds: Int, work: (_ milliseconds: Int) throws -> Void) throws {
+  package func run(rounds: Int, work: (_ milliseconds: Int) throws -> Void) throws {
     var roundsUntilLoss = trial.choices.next(in: 0...rounds - 1)
     try nemesis.run(rounds: rounds, milliseconds: 1...plan.intervalMilliseconds) { milliseconds in
       if roundsUntilLoss == 0, kinds.contains(.permanentCrash), !victims.isEmpty { planPermanentCrash() }
@@ -47,7 +47,7 @@ final class ProjectFaults {
   }
 
   /// Repairs everything but a permanent crash.
-  func end() throws {
+  package func end() throws {
     resume()
     for node in skewed.sorted() {
       trial.command(.setClock(node: node, driftPartsPerMillion: 0, wallOffsetMicroseconds: 0))

@@ -57,7 +57,7 @@ private struct ProjectDescriptions: TraceDescriptions {
 
 extension ProjectManifest.Scenario {
   /// "crash, clock skew"
-  var faultList: Text {
+  package var faultList: Text {
     guard !faults.isEmpty else { return "no faults" }
     return Text(
       verbatim: faults.joined(separator: ", ").map { $0.isUppercase ? " " + $0.lowercased() : String($0) }

@@ -9,7 +9,7 @@ extension CourseSettings {
     let words = try reader.words(of: entry)
     guard !words.isEmpty else {
       throw reader.error(
-        entry.line, "list at least one unit or stage, like this: topics: [1A, 2A]. Or remove the key")
+        entry.line, "list at least one topic or stage, like this: topics: [1A, 2A]. Or remove the key")
     }
     var list = Topics()
     for (word, line) in words {
@@ -98,7 +98,7 @@ extension SettingsReader {
   {
     let units = known.map(\.week)
     let nearest = NearestName.of(word, among: units + known.flatMap(\.stages))
-    let advice = nearest.map { "Did you mean: \($0)" } ?? "The units are: \(units.joined(separator: ", "))"
-    return error(line, "there is no unit or stage \"\(word)\". " + advice)
+    let advice = nearest.map { "Did you mean: \($0)" } ?? "The topics are: \(units.joined(separator: ", "))"
+    return error(line, "there is no topic or stage \"\(word)\". " + advice)
   }
 }

@@ -11,7 +11,8 @@ extension CourseSettings {
   public var publicText: String {
     get throws {
       var entries: Entries = [
-        ("course", .quoted(course)), ("time_zone", .quoted(timeZone.identifier)), ("free_days", .plain("\(freeDays)")),
+        ("course", .quoted(course)), ("time_zone", .quoted(timeZone.identifier)),
+        ("free_days", .plain("\(freeDays)")),
       ]
       if let topics { entries.append(("topics", .list(topics.names))) }
       let policy = rules.policyEntries
@@ -24,9 +25,13 @@ extension CourseSettings {
       let work: Entries = assignments.map { assignment in
         let content: Entries =
           assignment.points.map { [("points", .plain("\($0)"))] } ?? [("stages", .list(assignment.stages))]
-        return (assignment.name, .block(content + assignment.rules.dueAndWeightEntries + assignment.rules.lateEntries))
+        return (
+          assignment.name,
+          .block(content + assignment.rules.dueAndWeightEntries + assignment.rules.lateEntries)
+        )
       }
-      entries += section("grader_versions", versions) + section("weeks", ownRules) + section("assignments", work)
+      entries +=
+        section("grader_versions", versions) + section("weeks", ownRules) + section("assignments", work)
       return try text(of: entries)
     }
   }
@@ -35,7 +40,9 @@ extension CourseSettings {
   package func autograderText(for item: GradeItem) throws -> String {
     let weeks: Entries = item.weeks.map { week in
       let rules = rules(of: week)
-      var own: Entries = [("bonus", .yesOrNo(rules.addsBonus)), ("feedback", .plain(rules.feedback.rawValue))]
+      var own: Entries = [
+        ("bonus", .yesOrNo(rules.addsBonus)), ("feedback", .plain(rules.feedback.rawValue)),
+      ]
       if let seeds = rules.seedsPerScenario { own.append(("seeds", .plain("\(seeds)"))) }
       return (week, .block(own + rules.stageEntries(withDueDates: false) + rules.languageEntries))
     }
@@ -52,7 +59,8 @@ extension WeekRules {
   fileprivate var dueAndWeightEntries: Entries {
     var entries: Entries = due.map { [("due", .date($0))] } ?? []
     if let weight {
-      entries.append(("weight", .plain(Decimals.text(hundredths: weight.hundredths) + (weight.isPercentage ? "%" : ""))))
+      entries.append(
+        ("weight", .plain(Decimals.text(hundredths: weight.hundredths) + (weight.isPercentage ? "%" : ""))))
     }
     return entries
   }
@@ -67,7 +75,8 @@ extension WeekRules {
   fileprivate var lateEntries: Entries {
     var entries: Entries = [
       ("grace", .duration(graceSeconds)), ("percent_a_day", .percentage(percentADay)),
-      ("hard_stop", hardStopSeconds.map(Node.duration) ?? .plain("never")), ("counts", .plain(counts.rawValue)),
+      ("hard_stop", hardStopSeconds.map(Node.duration) ?? .plain("never")),
+      ("counts", .plain(counts.rawValue)),
       ("max_penalty", .percentage(maxPenaltyPercent)), ("teams", .yesOrNo(allowsTeams)),
     ]
     if let maxFreeDays { entries.append(("max_free_days", .plain("\(maxFreeDays)"))) }
@@ -106,7 +115,9 @@ extension Node {
   }
 
   fileprivate static func duration(_ seconds: Int) -> Node {
-    let parts = [(seconds / 86_400, "d"), (seconds / 60 % 1_440, "min"), (seconds % 60, "s")].filter { $0.0 > 0 }
+    let parts = [(seconds / 86_400, "d"), (seconds / 60 % 1_440, "min"), (seconds % 60, "s")].filter {
+      $0.0 > 0
+    }
     return plain(parts.isEmpty ? "0" : parts.map { "\($0) \($1)" }.joined(separator: " "))
   }
 }

@@ -30,7 +30,8 @@ struct VisibleTestReplay {
   /// The failure screen; nil if the test ran no cluster, met unwritten code, or cannot be repeated.
   func story(failingWith message: Text) throws -> FailureStory? {
     guard let recording = try record() else { return nil }
-    let runner = try WeekBuild(suite, in: course).runner(seed: recording.configuration.seed,
+    let runner = try WeekBuild(suite, in: course).runner(
+      seed: recording.configuration.seed,
       mode: .student(isApart: false))
     var stories: [FailureStory] = []
     // An assertion does not say which kind of property it checks, and the step rules depend on that.

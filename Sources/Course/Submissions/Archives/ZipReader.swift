@@ -14,14 +14,17 @@ enum ZipReader {
       let name = try EntryName(entry.name, hasBackslashes: true)
       let hasType = entry.mode & EntryKind.typeMask != 0
       let kindByName: EntryKind = name.namesFolder ? .folder : .file
-      guard try intake.begin(name, hasType ? EntryKind(mode: entry.mode) : kindByName, size: entry.size) else {
+      guard try intake.begin(name, hasType ? EntryKind(mode: entry.mode) : kindByName, size: entry.size)
+      else {
         continue
       }
       guard !name.namesFolder else { throw .damaged("\(name.path) is both a file and a folder") }
       do { try entry.requireReadable() } catch { throw SubmissionRefusal(error) }
       try intake.limits.check(unpacked: entry.size, from: entry.packedSize)
       let content: Data
-      do { content = try archive.content(of: entry, named: name.path) } catch { throw SubmissionRefusal(error) }
+      do { content = try archive.content(of: entry, named: name.path) } catch {
+        throw SubmissionRefusal(error)
+      }
       try intake.append(content)
       intake.end()
     }

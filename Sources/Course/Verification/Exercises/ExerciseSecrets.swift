@@ -105,7 +105,8 @@ package struct ExerciseSecrets {
   private func lines(of path: String) throws -> [Substring] {
     let file = exercise.url.appendingPathComponent(path)
     // Students get a page as UTF-8, even if it was saved as UTF-16.
-    return try (isPage(path) ? Data(FileText.withUnixLineEnds(of: file).utf8) : Data(contentsOf: file)).codeLines
+    return try (isPage(path) ? Data(FileText.withUnixLineEnds(of: file).utf8) : Data(contentsOf: file))
+      .codeLines
   }
 
   private func shown(_ path: String) -> String {

@@ -1,10 +1,10 @@
 import Builds
 import CourseFolder
 import Curriculum
+import Exercises
 import Foundation
 import Languages
 import Platform
-import Projects
 import Runner
 
 /// The short run that a class's own exercise must pass before it is handed out.

@@ -1,10 +1,10 @@
 import Builds
 import CourseFolder
 import Curriculum
+import Exercises
 import Foundation
 import Languages
 import Platform
-import Projects
 import Runner
 import TerminalOutput
 

@@ -87,7 +87,8 @@ struct StepTrial {
   }
 
   private func checker(in course: Course, _ configuration: WeekBuild.Configuration) throws -> StepChecker {
-    let runner = try WeekBuild(stage.suite, in: course, configuration).runner(seed: baseSeed, mode: .student(isApart: false))
+    let runner = try WeekBuild(stage.suite, in: course, configuration).runner(
+      seed: baseSeed, mode: .student(isApart: false))
     return StepChecker(stage.suite, in: course, runner: runner)
   }
 

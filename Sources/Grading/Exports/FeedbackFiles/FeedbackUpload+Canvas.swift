@@ -115,6 +115,7 @@ extension FeedbackUpload {
     }
     var tar = TarWriter()
     for (file, content) in files { tar.add("feedback-\(pages.item.name)/\(file)", content) }
-    return name.hasSuffix(".tar") ? (".tar", Data(tar.finished())) : (".tar.gz", Zlib.compress(tar.finished(), as: .gzip))
+    return name.hasSuffix(".tar")
+      ? (".tar", Data(tar.finished())) : (".tar.gz", Zlib.compress(tar.finished(), as: .gzip))
   }
 }

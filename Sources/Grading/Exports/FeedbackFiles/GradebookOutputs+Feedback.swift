@@ -84,8 +84,11 @@ extension GradebookOutputs {
     try makeFolder(folder)
     for row in rows {
       guard let page = try pages.page(for: row, named: name(row.student.id)) else { continue }
-      for (file, content) in page.diagrams { try protected.write(content, as: .page, to: "\(folder)/\(file)") }
-      try protected.write(Data(try page.feedback.page().utf8), as: .page, to: "\(folder)/\(name(row.student.id)).html")
+      for (file, content) in page.diagrams {
+        try protected.write(content, as: .page, to: "\(folder)/\(file)")
+      }
+      try protected.write(
+        Data(try page.feedback.page().utf8), as: .page, to: "\(folder)/\(name(row.student.id)).html")
     }
     Screen.warn(
       Text(

@@ -23,7 +23,9 @@ extension GradebookOutputs {
     Screen.say("see:    \(file), in a browser. It contains names and grades, so keep it private.")
     guard !reteaching.files.isEmpty else { return }
     try makeFolder(folder)
-    for (name, page) in reteaching.files { try protected.write(Data(page.utf8), as: .page, to: "\(folder)/\(name)") }
+    for (name, page) in reteaching.files {
+      try protected.write(Data(page.utf8), as: .page, to: "\(folder)/\(name)")
+    }
     Screen.say("        \(folder)/ has the common mistakes without names, to show in class.")
   }
 }

@@ -39,7 +39,8 @@ public struct CodeDoubt: Sendable, Equatable {
 
   /// The doubts about a submission, whose results have given a part its points.
   static func all(
-    about submission: Submission, with results: [ClassRecords.Result], in piece: PartGrade, _ records: ClassRecords, _ settings: CourseSettings
+    about submission: Submission, with results: [ClassRecords.Result], in piece: PartGrade,
+    _ records: ClassRecords, _ settings: CourseSettings
   ) -> [CodeDoubt] {
     let failures = piece.hasFullPoints ? [] : results.compactMap(\.toolchainFailure)
     let newer = failures.compactMap { NewerVersion($0, of: submission, records, settings) }.first

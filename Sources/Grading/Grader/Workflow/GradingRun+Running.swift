@@ -1,6 +1,5 @@
 import Curriculum
 import Decisions
-import Exports
 import Foundation
 import GradePolicy
 import GradebookDatabase

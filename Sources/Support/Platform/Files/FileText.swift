@@ -8,7 +8,9 @@ package enum FileText {
   package static func decode(_ data: Data) throws(FileProblem) -> String {
     let isUTF16 = utf16Marks.contains { data.starts(with: $0) }
     // UTF-16 without a mark is valid UTF-8, but has zeros.
-    if let text = String(data: data, encoding: isUTF16 ? .utf16 : .utf8), !text.utf8.contains(0) { return text }
+    if let text = String(data: data, encoding: isUTF16 ? .utf16 : .utf8), !text.utf8.contains(0) {
+      return text
+    }
     let lines = data.split(separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false)
     throw FileProblem(
       line: lines.firstIndex { String(validating: $0, as: UTF8.self) == nil }.map { $0 + 1 },

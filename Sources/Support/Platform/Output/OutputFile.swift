@@ -16,7 +16,8 @@ package struct OutputFile {
     }
     guard let target = FileSystem.realPath(path), let status = try? FileStatus(atPath: target) else { return }
     guard status.isRegularFile, status.size == 0 || kind.matches(target) else {
-      throw UsageError(source + "\(path) is another kind of file, and is never overwritten. Name another file.")
+      throw UsageError(
+        source + "\(path) is another kind of file, and is never overwritten. Name another file.")
     }
   }
 

@@ -7,7 +7,9 @@ package struct OutputKind: Sendable {
 
   /// A kind that its content identifies.
   package static func content(where matches: @escaping @Sendable (Data) -> Bool) -> OutputKind {
-    OutputKind { (try? Data(contentsOf: URL(fileURLWithPath: $0), options: .alwaysMapped)).map(matches) ?? false }
+    OutputKind {
+      (try? Data(contentsOf: URL(fileURLWithPath: $0), options: .alwaysMapped)).map(matches) ?? false
+    }
   }
 
   /// A kind of text that its first 1,024 bytes identify.

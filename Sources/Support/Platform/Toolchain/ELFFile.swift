@@ -54,7 +54,9 @@ package struct ELFFile {
   package func buildID() throws -> Data? {
     for section in try sections(.notes) {
       let note = section.range.lowerBound
-      guard try number(at: note + 8, bytes: 4) == Self.buildIDNote, text(at: note + 12) == "GNU" else { continue }
+      guard try number(at: note + 8, bytes: 4) == Self.buildIDNote, text(at: note + 12) == "GNU" else {
+        continue
+      }
       return data.dropFirst(note + 16).prefix(try number(at: note + 4, bytes: 4))
     }
     return nil
@@ -71,7 +73,8 @@ package struct ELFFile {
       try stride(from: section.range.lowerBound, to: section.range.upperBound, by: 24).map { symbol in
         try Symbol(
           name: text(at: section.strings + number(at: symbol, bytes: 4)),
-          isDefined: number(at: symbol + 6, bytes: 2) != 0, isGlobal: number(at: symbol + 4, bytes: 1) >> 4 == 1)
+          isDefined: number(at: symbol + 6, bytes: 2) != 0,
+          isGlobal: number(at: symbol + 4, bytes: 1) >> 4 == 1)
       }
     }.filter { !$0.name.isEmpty }
   }
@@ -127,7 +130,9 @@ package struct ELFFile {
   /// An unsigned number that is small enough for sums not to overflow.
   private func number(at offset: Int, bytes: Int) throws -> Int {
     guard offset <= data.count - bytes else { throw Self.damaged }
-    let value = data.withUnsafeBytes { $0[offset..<offset + bytes].reversed().reduce(0) { $0 << 8 | UInt64($1) } }
+    let value = data.withUnsafeBytes {
+      $0[offset..<offset + bytes].reversed().reduce(0) { $0 << 8 | UInt64($1) }
+    }
     guard value <= 1 << 48 else { throw Self.damaged }
     return Int(value)
   }

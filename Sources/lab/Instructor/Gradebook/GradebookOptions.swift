@@ -1,5 +1,6 @@
 import ArgumentParser
 import Decisions
+import Exercises
 import Foundation
 import GradebookDatabase
 import Platform
@@ -101,9 +102,10 @@ enum GradebookReason {
 
 extension OpenGradebook {
   init(_ gradebook: Gradebook, warns: Bool = true, allowsMissingNames: Bool = false) throws {
-    Lab.useExercises(beside: gradebook.file)
+    Lab.topics.useExercises(beside: gradebook.file)
     try self.init(
-      gradebook, suites: Lab.suites, warns: warns, brokenExercises: Set(Lab.exerciseProblems.keys),
+      gradebook, suites: Lab.topics.suites, warns: warns,
+      brokenExercises: Set(Lab.topics.exerciseProblems.keys),
       allowsMissingNames: allowsMissingNames)
   }
 
@@ -122,7 +124,7 @@ extension OpenGradebook {
 
   /// What `--week` or `--assignment` selects.
   func neededItem(week: String?, assignment: String?) throws -> GradeItem {
-    if let week, assignment == nil { return item(for: try Lab.suite(week)) }
+    if let week, assignment == nil { return item(for: try Lab.topics.suite(week)) }
     guard let assignment, week == nil else { throw UsageError("give either --week or --assignment") }
     return try self.assignment(assignment)
   }
@@ -131,7 +133,9 @@ extension OpenGradebook {
   func item(named word: String) throws -> GradeItem {
     if let found = schedule.assignment(named: word), found.scope.assignment != nil { return found }
     let hasOwnNames = schedule.assignments.contains { $0.scope.assignment != nil }
-    guard hasOwnNames, (try? Lab.suite(word)) == nil else { return item(for: try Lab.suite(word)) }
+    guard hasOwnNames, (try? Lab.topics.suite(word)) == nil else {
+      return item(for: try Lab.topics.suite(word))
+    }
     return try assignment(word)
   }
 }

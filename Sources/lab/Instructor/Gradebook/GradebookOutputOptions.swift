@@ -1,4 +1,5 @@
 import ArgumentParser
+import Autograder
 import Exports
 
 /// The options of `lab gradebook` that write grades for another system.

@@ -1,10 +1,13 @@
 import ArgumentParser
+import Autograder
 import CourseFolder
 import Decisions
+import Exercises
 import Exports
 import Foundation
 import GradePolicy
 import GradebookDatabase
+import GradebookScreens
 import Intake
 import Interviews
 import Platform
@@ -104,7 +107,7 @@ struct GradebookShowCommand: ParsableCommand {
       if let item, by == nil { return try screen(open.grades(of: item)).showFailures() }
       return try screen(by == nil ? open.grades() : outputs.grades()).showClass()
     }
-    if let suite = Lab.suite(withStage: name), name.contains(".") {
+    if let suite = Lab.topics.suite(withStage: name), name.contains(".") {
       return try screen(open.grades(of: open.item(for: suite))).showScenario(name)
     }
     let word = name.lowercased().trimmingCharacters(in: ["/"])

@@ -40,7 +40,8 @@ final class ClassFolder {
   static func archive(_ code: String, module: String = "Raft") -> [UInt8] {
     Array(
       Zlib.compress(
-        HandMadeArchive.tar([HandMadeArchive.TarEntry("week/Sources/\(module)/Raft.swift", "// " + code)]), as: .gzip))
+        HandMadeArchive.tar([HandMadeArchive.TarEntry("week/Sources/\(module)/Raft.swift", "// " + code)]),
+        as: .gzip))
   }
 
   /// Writes an archive, or a folder if the name ends in a slash. Its code is its name, unless `code` is given.

@@ -81,7 +81,9 @@ struct RosterTests {
 
   @Test(arguments: refused.indices)
   func `No other encoding is guessed`(index: Int) throws {
-    let error = #expect(throws: Roster.Trouble.self) { try Roster(Data(Self.refused[index]), name: "class.csv") }
+    let error = #expect(throws: Roster.Trouble.self) {
+      try Roster(Data(Self.refused[index]), name: "class.csv")
+    }
     #expect(try "\(#require(error))".contains(/^class\.csv.*Save it as UTF-8 .* or as \.xlsx/))
   }
 

@@ -2,10 +2,10 @@ import Builds
 import Checkers
 import Curriculum
 import Foundation
+import KnownBugs
 import Runner
 import SharedRecords
 import Testing
-import Verification
 import Weeks
 
 @Suite("What a submission fails like")
@@ -53,7 +53,9 @@ struct PlantedBugsTests {
 
   @Test func `An old failure matches each requirement that had its name`() throws {
     var bugs = PlantedBugs()
-    for id in ["one", "two", "three"] { bugs.put(try PlantedBugs.Bug(patch(id, "A bug."), signature(["a": id]))) }
+    for id in ["one", "two", "three"] {
+      bugs.put(try PlantedBugs.Bug(patch(id, "A bug."), signature(["a": id])))
+    }
     let score = ScenarioRecord(
       stage: "1A", scenario: "a", title: "", outcome: "failed", points: 0, maxPoints: 1, seedsRun: 1,
       seedsFailed: 1, failingSeed: nil, message: "Name: n1", requirementID: "one two", virtualMilliseconds: 0,

@@ -26,7 +26,8 @@ struct BombTests {
       let header = HandMadeArchive.TarEntry(".build/zeros", toldSize: 8_589_934_591).bytes
       // A gzip file may be several, one after the other.
       let zeros = Zlib.compress([UInt8](repeating: 0, count: 10_000_000), as: .gzip)
-      let path = try folder.write("bomb.tar.gz", Zlib.compress(header, as: .gzip) + (0..<1_000).flatMap { _ in zeros })
+      let path = try folder.write(
+        "bomb.tar.gz", Zlib.compress(header, as: .gzip) + (0..<1_000).flatMap { _ in zeros })
       let before = try BombTests.peakBytes()
       let start = ProcessorTime.seconds()
       #expect(refusal(of: path) == .compressedTooMuch(most: 100))

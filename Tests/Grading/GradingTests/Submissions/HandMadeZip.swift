@@ -42,7 +42,8 @@ extension HandMadeArchive {
     for entry in entries {
       // gzip's header has ten bytes, its end eight.
       let packed =
-        entry.isCompressed ? Array(Zlib.compress(entry.content, as: .gzip).dropFirst(10).dropLast(8)) : entry.content
+        entry.isCompressed
+        ? Array(Zlib.compress(entry.content, as: .gzip).dropFirst(10).dropLast(8)) : entry.content
       let checksum = Int(entry.toldChecksum ?? crc32(0, entry.content, UInt32(entry.content.count)))
       let method = number(Int(entry.method ?? (entry.isCompressed ? 8 : 0)), 2)
       func common(size: Int) -> [UInt8] {

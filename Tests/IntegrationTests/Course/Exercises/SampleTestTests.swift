@@ -1,9 +1,9 @@
 import Builds
 import CourseFolder
 import Curriculum
+import Exercises
 import Foundation
 import Languages
-import Projects
 import TestSupport
 import Testing
 import Weeks

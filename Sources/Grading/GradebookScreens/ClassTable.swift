@@ -50,7 +50,8 @@ struct ClassTable {
     for (number, block) in blocks.enumerated() {
       if number > 0 { Screen.say() }
       let layout = TableLayout(
-        widths: [nameWidth + 1] + block.map { widths[$0] }, gap: 0, rightAligned: Set(block.indices.map { $0 + 1 }))
+        widths: [nameWidth + 1] + block.map { widths[$0] }, gap: 0,
+        rightAligned: Set(block.indices.map { $0 + 1 }))
       for (row, name) in names.enumerated() {
         let line = layout.line([Screen.harmlessLine(name, columns: nameWidth)] + block.map { cells[$0][row] })
         Screen.say(verbatim: row < headerRows ? Screen.paint(verbatim: line, row == 0 ? .bold : .grey) : line)

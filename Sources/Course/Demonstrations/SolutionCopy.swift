@@ -5,6 +5,7 @@ import Foundation
 import Languages
 import Platform
 import ProgressDatabase
+import Verification
 
 /// The files of a week's reference solution, optionally with a mutant's bug.
 package struct SolutionCopy {

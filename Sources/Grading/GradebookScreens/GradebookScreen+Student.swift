@@ -1,4 +1,5 @@
 import Decisions
+import Exports
 import Foundation
 import GradePolicy
 import GradebookDatabase
@@ -40,7 +41,8 @@ extension GradebookScreen {
         + (grade.dueDate.map { ", due \(TimeWords.text($0, in: timeZone))" } ?? ""))
     for part in grade.parts {
       let most = part.maxHundredths.map { " of \(Decimals.text(hundredths: $0))" } ?? ""
-      let points = Screen.pad(verbatim: Decimals.text(hundredths: part.hundredths).rightAligned(inColumns: 8) + most, 16)
+      let points = Screen.pad(
+        verbatim: Decimals.text(hundredths: part.hundredths).rightAligned(inColumns: 8) + most, 16)
       Screen.say(
         "\(points) \(Screen.harmlessLine(StudentFeedback.label(of: part).english, columns: columns - 17))")
     }

@@ -1,5 +1,6 @@
 import Checkers
 import LabKit
+import Projects
 import Runner
 import Workloads
 

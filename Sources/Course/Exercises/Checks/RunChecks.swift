@@ -1,6 +1,7 @@
 import Checkers
 import Curriculum
 @_spi(Checker) import LabKit
+import Projects
 import Runner
 import Workloads
 

@@ -1,21 +1,11 @@
 import Builds
 import CourseFolder
 import Curriculum
-import Foundation
 import Localization
-import Projects
-import StudentCommands
-import TerminalOutput
 
-/// `lab` without a subcommand.
-extension Lab {
-  func run() throws {
-    for line in try Self.overview() {
-      Screen.say(verbatim: line.localized.folded(toColumns: Screen.columns() ?? .max))
-    }
-  }
-
-  private static func overview() throws -> [Text] {
+extension CommandContext {
+  /// What `lab` without a subcommand says.
+  package func overview() throws -> [Text] {
     let here: Course
     do { here = try openCourse() } catch CourseError.notACourse {
       let forInstructors: [Text] =

@@ -63,7 +63,8 @@ public struct FailureSignature: Codable, Sendable, Equatable {
   {
     guard Self.tells(Outcome(rawValue: outcome)) else { return }
     failures[scenario] = Failure(
-      ways: Self.way(outcome: outcome, property: property).split(separator: " ").map(String.init).sorted(), failed: max(1, failed), run: max(1, run))
+      ways: Self.way(outcome: outcome, property: property).split(separator: " ").map(String.init).sorted(),
+      failed: max(1, failed), run: max(1, run))
   }
 
   private static let mostRuns = 8

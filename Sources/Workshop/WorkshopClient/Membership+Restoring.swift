@@ -1,20 +1,18 @@
 import CourseFolder
+import Curriculum
 import Foundation
 import Platform
 import ProgressDatabase
 import StudentCommands
 import Submissions
 import TerminalOutput
-import WorkshopClient
 
-extension RestoreCommand {
+extension Membership {
   /// Fetches an archive that was sent, and restores its code in each of its weeks.
-  func restore(receipt: Int64) throws {
-    try Lab.refuseInHunt()
-    let course = try Lab.openCourse()
+  package func restore(receipt: Int64, among suites: [Suite]) throws {
     let archive = try SubmissionReader().read(
-      archive: Membership(requiredOf: course).archive(withReceipt: receipt))
-    let sent = Lab.suites.compactMap { suite in
+      archive: self.archive(withReceipt: receipt))
+    let sent = suites.compactMap { suite in
       (try? GradedSources(archive, for: suite)).map {
         (suite: suite.written(in: $0.language), files: $0.files)
       }

@@ -7,9 +7,9 @@ import Projects
 import TerminalOutput
 
 /// Which project a command means.
-extension Lab {
+extension CommandContext {
   /// A fresh clone of a project has no `.lab` beside it, so this creates one.
-  static func createCourseOfCurrentProject() throws {
+  package func createCourseOfCurrentProject() throws {
     guard let parent = ProjectFolder.containing(currentFolder)?.deletingLastPathComponent() else { return }
     let course = Course(folder: parent)
     let isNew = !FileManager.default.fileExists(atPath: course.hidden.path)
@@ -20,7 +20,7 @@ extension Lab {
   /// The project that a word names, also as part of a scenario's id.
   ///
   /// Without a word, it is the project of the current folder, or the only one in a course without weeks.
-  static func project(in course: Course, named word: String?) throws(UsageError) -> Suite? {
+  package func project(in course: Course, named word: String?) throws(UsageError) -> Suite? {
     let projects = ProjectFolder.all(in: course)
     if let name = word ?? ProjectFolder.containing(currentFolder)?.lastPathComponent {
       return projects.first { [$0.week, $0.week + "/"].contains(name) }
@@ -34,7 +34,7 @@ extension Lab {
   }
 
   /// Says which week or project was chosen, unless the current folder is its own. Throws in the folder of other code.
-  static func announceChoice(of suite: Suite, in course: Course) throws(UsageError) {
+  package func announceChoice(of suite: Suite, in course: Course) throws(UsageError) {
     let inside = currentFolder.standardizedFileURL.pathComponents.dropFirst(
       course.folder.pathComponents.count)
     guard inside.first != suite.week else { return }

@@ -7,9 +7,9 @@ import Projects
 import TerminalOutput
 import WeekDiagrams
 
-extension Lab {
+extension CommandContext {
   /// Sets up `.lab` if the current folder is in a fresh clone of a course folder, so that editors and test runners work too.
-  static func restoreClone() throws {
+  package func restoreClone() throws {
     guard let course = try Course.recognised(around: currentFolder, weeks: suites), !course.isCreated else {
       return
     }

@@ -4,6 +4,7 @@ import Foundation
 @_spi(Checker) import LabKit
 import Languages
 import Platform
+import Projects
 
 /// What an exercise's checks declare.
 struct ExerciseManifest: Codable, Sendable {

@@ -4,22 +4,21 @@ import Foundation
 import Languages
 import Platform
 import Settings
-import StudentCommands
 import Submissions
 import TerminalOutput
 
-extension StartCommand {
+extension StartRun {
   /// Unpacks catch-up code as the week's folder, or beside it if that exists.
-  func unpackCatchUp(_ file: String, language: CourseLanguage?) throws {
+  package func unpackCatchUp(_ file: String, language: CourseLanguage?) throws {
     let code = try readCatchUp(file)
     let (suite, stages) = (code.suite, code.stages.joined(separator: ", "))
-    guard try week.map(Lab.suite)?.week ?? suite.week == suite.week,
-      try programming.language?.id ?? suite.language.id == suite.language.id
+    guard try week.map(context.topics.suite)?.week ?? suite.week == suite.week,
+      programming.language?.id ?? suite.language.id == suite.language.id
     else {
       throw UsageError(
         "\(file) is for \(suite.week) in \(suite.language.name). Ask your instructor for the right file")
     }
-    let course = try Course.destination(from: Lab.currentFolder)
+    let course = try Course.destination(from: context.currentFolder)
     let hasOwnWork = FileManager.default.fileExists(atPath: course.folder(of: suite).path)
     let target =
       hasOwnWork
@@ -37,7 +36,7 @@ extension StartCommand {
     Screen.say(
       "This code earns no points, although lab test shows them. These stages count from what you submitted before."
     )
-    let schedule = StudentSettings.orDefaults(in: course, suites: Lab.suites).schedule
+    let schedule = StudentSettings.orDefaults(in: course, suites: context.suites).schedule
     for stage in code.stages {
       guard let due = schedule.due(ofStage: stage, in: suite.week), due > Date() else { continue }
       Screen.warn(
@@ -50,7 +49,7 @@ extension StartCommand {
   }
 
   private func readCatchUp(_ file: String) throws(UsageError) -> CatchUpCode {
-    if let code = try? CatchUpCode(reading: file, among: Lab.suites) { return code }
+    if let code = try? CatchUpCode(reading: file, among: context.suites) { return code }
     guard FileManager.default.isReadableFile(atPath: file) else {
       throw UsageError("cannot read \(file). Check its name and folder")
     }

@@ -1,4 +1,5 @@
 import Decisions
+import Exports
 import Foundation
 import GradePolicy
 import GradebookDatabase

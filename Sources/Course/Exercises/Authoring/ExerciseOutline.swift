@@ -2,6 +2,7 @@ import Curriculum
 @_spi(Checker) import LabKit
 import Languages
 import Platform
+import Projects
 import Runner
 
 /// What an exercise's checks declare and where, for messages to its author.

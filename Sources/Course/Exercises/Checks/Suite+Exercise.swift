@@ -2,6 +2,7 @@ import Checkers
 import Curriculum
 @_spi(Checker) import LabKit
 import Platform
+@_spi(Checker) import Projects
 import Runner
 import Workloads
 

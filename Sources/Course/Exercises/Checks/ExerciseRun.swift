@@ -1,5 +1,6 @@
 import Checkers
 @_spi(Checker) import LabKit
+import Projects
 import Runner
 import Workloads
 
