@@ -53,7 +53,7 @@ struct ManualTests {
       let shown = try LabProcess.run("read", name, in: Self.folder).output
       #expect(shown.hasPrefix(title.replacing("`", with: "")))
       #expect(
-        !shown.contains(/(Student|Instructor|Author|Reference|Contributor)\/[a-z-]+\.md|\.\.\/Images/),
+        !shown.contains(/(Student|Instructor|Author|Reference|Contributor)\/[a-z-]+\.md|\.\.\/Images|: `?#[a-z]/),
         "\(name)")
     }
   }

@@ -69,6 +69,7 @@ package enum Manual {
     guard let folder = try? folder() else { return nil }
     return markdown(of: page, in: language, for: programmingLanguage)?
       .replacing(/\[([^\]]+)\]\(([a-z-]+)(?:\.ko)?\.md(?:#[^)]*)?\)/) { "\($0.1) (`lab read \($0.2)`)" }
+      .replacing(/\[([^\]]+)\]\(#[^)]*\)/) { $0.1 }
       .replacing(/!\[([^\]]+)\]\(([^)]+)\)/) { "\($0.1): `\(folder.path)/\($0.2)`" }
   }
 }

@@ -124,6 +124,13 @@ struct StudentArchiveTests {
     #expect(said.status == 0, "\(said.output)\(said.errors)")
   }
 
+  @Test func `Only an instructor has the contributors' pages`() throws {
+    let manual = try InstalledLab.student().appendingPathComponent("share/lab/Manual")
+    let folders = try FileManager.default.contentsOfDirectory(atPath: manual.path)
+    #expect(folders.contains("Student") && !folders.contains("Contributor"))
+    #expect(try LabProcess.run("read", "contributing", in: manual).output.hasPrefix("Contributing"))
+  }
+
   @Test func `It reads Korean rosters and time zones`() throws {
     let folder = try Scratch.folder()
     let line = """
