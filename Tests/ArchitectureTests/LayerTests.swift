@@ -55,8 +55,9 @@ struct LayerTests {
       "isatty", "ioctl", "realpath", "waitpid", "popen", "setenv", "SIGKILL", "SIGSTOP", "SIGINT", "pid_t",
       "O_RDONLY",
     ]
+    let listOfNames = "Sources/Course/Languages/Swift/ForbiddenSymbols.swift"
     for file in try SourceFile.all(in: "Sources")
-    where !["Sources/Support/Platform/", Self.bridge].contains(where: file.path.hasPrefix) {
+    where !["Sources/Support/Platform/", Self.bridge, listOfNames].contains(where: file.path.hasPrefix) {
       #expect(file.words.intersection(calls) == [], "\(file.path)")
       // Foundation's Process hangs where there is no network interface.
       #expect(!file.lines.contains { $0.contains("\"/proc/") || $0.contains(" Process()") }, "\(file.path)")

@@ -52,9 +52,8 @@ struct ManualTests {
       let title = try #require(try text(of: "\(path).md").split(separator: "\n").first).dropFirst(2)
       let shown = try LabProcess.run("read", name, in: Self.folder).output
       #expect(shown.hasPrefix(title.replacing("`", with: "")))
-      #expect(
-        !shown.contains(/(Student|Instructor|Author|Reference|Contributor)\/[a-z-]+\.md|\.\.\/Images|: `?#[a-z]/),
-        "\(name)")
+      let rawLink = /(Student|Instructor|Author|Reference|Contributor)\/[a-z-]+\.md|\.\.\/Images|: `?#[a-z]/
+      #expect(!shown.contains(rawLink), "\(name)")
     }
   }
 

@@ -4,6 +4,13 @@ import Diagnosis
 import Runner
 
 extension RunFacts {
+  /// Related requirements share a title, and the first of them gives the property its id. These do so
+  /// although they are not the first, because a property's id must not change.
+  private static let laterNamesakes: Set<String> = [
+    "no-progress-a-request-is-never-answered", "answer-fits-request",
+    "a-client-accepts-only-a-correct-result",
+  ]
+
   /// The facts of a seed that did not pass.
   public init(
     suite: Suite, scenario: Scenario, seed: UInt64, alterations: Alterations = .none,
@@ -15,8 +22,9 @@ extension RunFacts {
       alterations: alterations,
       result: result)
     propertyId = result.violation.map { violation in
-      // Related requirements share a title, and the first of them gives the property its id.
-      suite.requirements.first { $0.title.english == violation.property }?.id ?? violation.property
+      let related = suite.requirements.filter { $0.title.english == violation.property }
+      let namesake = related.first { Self.laterNamesakes.contains($0.id) } ?? related.first
+      return namesake?.id ?? violation.property
     }
   }
 }

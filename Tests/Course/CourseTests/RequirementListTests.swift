@@ -66,17 +66,6 @@ struct RequirementListTests {
     }
   }
 
-  @Test func TEMPORARY() throws {
-    for suite in Suites.all {
-      for line in try String(contentsOfFile: "/tmp/w/oldprops/\(suite.week).tsv", encoding: .utf8).split(
-        separator: "\n"
-      ).dropFirst() {
-        let cells = line.split(separator: "\t").map(String.init)
-        #expect(suite.requirements.first { $0.title.english == cells[1] }?.id == cells[0])
-      }
-    }
-  }
-
   @Test("a rule is a sentence or two that fit three lines of a terminal")
   func short() {
     for requirement in Suites.all.flatMap(\.requirements) {
