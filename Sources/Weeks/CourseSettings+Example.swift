@@ -14,7 +14,7 @@ extension CourseSettings {
     # topics: [1A, gossip]          # the topics and stages that the course has, in order; by
                                     # default, weeks 1 to 4 and what "weeks:" lists
 
-    # These settings apply to every week. To override one for a week, repeat it under that week.
+    # These settings apply to every topic. To override one for a topic, repeat it under that topic.
 
     grace: 0                        # time after the due date without a penalty: 15 min, 2 h
     percent_a_day: 0                # percent of the earned points lost per started late day
@@ -62,17 +62,17 @@ extension CourseSettings {
         due: 2026-11-02 23:59
       week4:
         due: 2026-11-16 23:59
-        hard_stop: 3 days           # overrides the course-wide setting for this week
+        hard_stop: 3 days           # overrides the course-wide setting for this topic
 
-    # Each week has an assignment per deadline; lab gradebook assignments lists them. To group
+    # Each topic has an assignment per deadline; lab gradebook assignments lists them. To group
     # stages differently, or to add work that you mark yourself, name the assignments:
     #
     # assignments:
     #   hw1:
-    #     stages: [1B, 2A]          # from any weeks
+    #     stages: [1B, 2A]          # from any topics
     #     due: 2026-09-21 23:59
     #     title: Homework 1 (4712)  # its name in exports
-    #     weight: 30%               # its share of the total, if the weeks have no weights
+    #     weight: 30%               # its share of the total, if the topics have no weights
     #   report:
     #     points: 20                # import the marks with lab gradebook import
 

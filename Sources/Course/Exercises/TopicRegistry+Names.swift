@@ -20,7 +20,7 @@ extension TopicRegistry {
     let candidates = wanted.wholeMatch(of: /week[0-9]/) == nil ? suites : []
     let near = NearestName.of(word, among: candidates.map(\.week) + candidates.map(\.title.english))
     let suggestion: Text = near.map { " Did you mean \($0)?" } ?? ""
-    throw UsageError("there is no week \"\(word)\".\(suggestion) There is: \(weeks)")
+    throw UsageError("there is no topic \"\(word)\".\(suggestion) There is: \(weeks)")
   }
 
   /// The week that has a stage of this name, such as 1A, or the stage of a scenario, such as 1A.elect.

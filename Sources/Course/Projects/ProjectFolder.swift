@@ -37,7 +37,7 @@ package enum ProjectFolder {
     }
     let taken = weeks.flatMap { [$0.week] + $0.stages.map(\.id) }
     guard !taken.contains(where: { $0.lowercased() == name.lowercased() }) else {
-      throw UsageError("\(name) is the name of a week or a stage. Choose another name")
+      throw UsageError("\(name) is the name of a topic or a stage. Choose another name")
     }
     let folder = parent.appendingPathComponent(name)
     let entries = (try? FileManager.default.contentsOfDirectory(atPath: folder.path)) ?? []

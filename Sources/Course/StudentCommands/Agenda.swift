@@ -38,7 +38,7 @@ package struct Agenda {
       if isStarted, hasSteps { return next + " For its first step, type: lab next \(id)" }
       return isStarted
         ? next + " Read it with: lab read \(id)   Test it with: lab test \(id)"
-        : next + " Start its week with: lab start \(suite.week)   Read it with: lab read \(id)"
+        : next + " Start its topic with: lab start \(suite.week)   Read it with: lab read \(id)"
     }
   }
 

@@ -24,7 +24,9 @@ package struct RememberedCourse {
 
   /// Follows the installed settings unless they are another course's. Returns what the student has to know about that.
   package func update(suites: @autoclosure () -> [Suite]) throws -> Text? {
-    guard StudentSettings.ownFile(of: course) == nil else { return nil }
+    let ownFile = StudentSettings.ownFile(of: course)
+    let followsServer = ownFile?.path.parentPath == course.workshopFolder.path
+    guard !followsServer else { return nil }
     let installedText = try? String(contentsOf: Self.installedFile(), encoding: .utf8)
     let rememberedText = try? String(contentsOf: file, encoding: .utf8)
     guard installedText != rememberedText else { return nil }
@@ -39,10 +41,11 @@ package struct RememberedCourse {
     let installed = schedule(in: installedText)
     let remembered = schedule(in: rememberedText)
     if let remembered, remembered.settings.course != installed?.settings.course {
-      return warning(about: remembered, beside: installed)
+      return ownFile == nil ? warning(about: remembered, beside: installed) : nil
     }
     guard let installed, let installedText else { return nil }
     try Data(installedText.utf8).write(to: file, options: .atomic)
+    if let ownFile { return remembered == nil ? nil : warning(about: installed, replacedBy: ownFile) }
     if let remembered { return changes(from: remembered, to: installed) }
     let isNewFolder = !FileManager.default.fileExists(atPath: course.database)
     return isNewFolder
@@ -56,6 +59,12 @@ package struct RememberedCourse {
     let path = file.path.pathFromCurrentFolder
     return finding + "\n  "
       + "This folder keeps the due dates and rules of \"\(remembered.name)\". Install that course's lab again, or leave the course by deleting \(path)"
+  }
+
+  /// Settings have no date, so only the student knows which of the two is newer.
+  private func warning(about installed: Schedule, replacedBy ownFile: URL) -> Text {
+    "the installed lab has new settings for \"\(installed.name)\"." + "\n  "
+      + "This folder still follows \(ownFile.path.pathFromCurrentFolder). If that file is older, delete it to get the new due dates."
   }
 
   private func changes(from old: Schedule, to new: Schedule) -> Text {

@@ -184,7 +184,7 @@ extension StatusReport {
       lines.append(Screen.paint("** A result of earlier checks. To run today's: lab test", .grey))
     }
     if let folded = weeks.first(where: isFolded) {
-      lines.append(Screen.paint("To see another week's stages: lab status \(folded.suite.week)", .grey))
+      lines.append(Screen.paint("To see another topic's stages: lab status \(folded.suite.week)", .grey))
     }
     if weeks.contains(where: { $0.stages.contains(where: \.isProvided) }) {
       lines.append(

@@ -73,7 +73,7 @@ package struct Refusal: Error, Sendable {
 
   /// The course has no such week or assignment with stages.
   package static func unknownWork(_ name: String) -> Refusal {
-    Refusal(422, "the course has no week or assignment \"\(name)\" to hand in. See: lab status")
+    Refusal(422, "the course has no topic or assignment \"\(name)\" to hand in. See: lab status")
   }
 
   /// The archive cannot be graded.

@@ -14,9 +14,9 @@ import Weeks
 
 /// Which cluster to start.
 struct ClusterOptions: ParsableArguments {
-  @Argument(help: "The week or project, such as week1. By default, that of the current folder.") var week:
+  @Argument(help: "The topic or project, such as week1. By default, that of the current folder.") var week:
     String?
-  @Option(help: "The number of nodes that run your program. The default depends on the week.")
+  @Option(help: "The number of nodes that run your program. The default depends on the topic.")
   var nodes: Int?
   @Option(help: "The first node's port. The other nodes use the following ports.") var port = 8080
   @Option(help: "The address to listen on. Anyone who can reach it can use your nodes.") var host =

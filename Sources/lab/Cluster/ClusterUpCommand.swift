@@ -9,7 +9,7 @@ import TerminalOutput
 struct ClusterUpCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "up",
-    abstract: "Build your code for a week or project and start each node in its own process.",
+    abstract: "Build your code for a topic or project and start each node in its own process.",
     discussion: "The nodes start with empty disks every time. Stop them with Ctrl-C or: lab cluster down")
 
   @OptionGroup var options: ClusterOptions

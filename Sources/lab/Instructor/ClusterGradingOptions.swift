@@ -26,7 +26,7 @@ struct ClusterGradingOptions: ParsableArguments {
   @Option(help: ArgumentHelp("The time limit per task: minutes, 1:30:00 or \"2 h\".", valueName: "limit"))
   var time: String?
   @Option(help: ArgumentHelp("Run at most this many tasks at once.", valueName: "count")) var throttle: Int?
-  @Flag(help: "End the week's jobs. Results that have arrived are kept.") var cancel: Bool = false
+  @Flag(help: "End the topic's jobs. Results that have arrived are kept.") var cancel: Bool = false
 
   private var names: [String: String] {
     [

@@ -27,7 +27,7 @@ struct DiagnoseCommand: ParsableCommand {
       """)
 
   @Argument(help: "A student, or a folder or archive.") var submission: String
-  @Option(help: "The week.") var week: String
+  @Option(help: "The topic.") var week: String
   @OptionGroup var options: GradebookOptions
   @Flag(help: "Run an ungraded submission without a sandbox. Use this only for code that you trust.")
   var unsandboxed = false

@@ -39,7 +39,7 @@ struct GradeCommand: ParsableCommand {
       "Submissions, or folders that contain them. Without any, what lab serve has received. Stored submissions with outdated results are graded too."
   )
   var paths: [String] = []
-  @Option(help: "The week to grade. Its files count for all of its deadlines.") var week: String?
+  @Option(help: "The topic to grade. Its files count for all of its deadlines.") var week: String?
   @Option(
     help: ArgumentHelp(
       "The assignment to grade. Only its stages run. See: lab gradebook assignments", valueName: "name"))

@@ -45,7 +45,7 @@ struct PackageCommand: ParsableCommand {
     false
   @Option(
     help: ArgumentHelp(
-      "Write catch-up code instead: a week's solution up to this stage. See: lab read teaching",
+      "Write catch-up code instead: a topic's solution up to this stage. See: lab read teaching",
       valueName: "stage"))
   var solutionThrough: String?
   @Flag(help: "With --solution-through: even if these stages are not due yet.") var early: Bool = false

@@ -18,7 +18,7 @@ struct VerifyCommand: ParsableCommand {
       permissions, now and in other commands. The exit code is 5 if an exercise has no errors, but warnings.
       """)
 
-  @Argument(help: "The week or exercise.") var week = "week1"
+  @Argument(help: "The topic, such as week1 or the name of your exercise.") var week = "week1"
   @OptionGroup var code: LanguageOption
   @Option(
     name: .customLong("private"),

@@ -15,7 +15,7 @@ struct AskCommand: ParsableCommand {
   )
 
   @Argument(help: "What you need help with, in at most 200 characters.") var question: [String] = []
-  @Flag(help: "Also send your last failure or build error, and the week's source files.") var share: Bool =
+  @Flag(help: "Also send your last failure or build error, and the topic's source files.") var share: Bool =
     false
   @Flag(help: "Show the replies that you have received.") var replies: Bool = false
   @Flag(help: "Lower your hand.") var cancel: Bool = false

@@ -25,8 +25,8 @@ struct DemoCommand: ParsableCommand {
     help: ArgumentHelp(
       "Write a new folder with a small invented class, to try grading.", valueName: "folder"))
   var sampleClass: String?
-  @Option(help: "Write a new course folder with a week's solution, and run nothing.") var folder: String?
-  @Option(help: "With --folder: the week. By default, week1.") var week: String?
+  @Option(help: "Write a new course folder with a topic's solution, and run nothing.") var folder: String?
+  @Option(help: "With --folder: the topic. By default, week1.") var week: String?
   @Option(help: "With --folder: add this bug to the solution.") var mutant: String?
   @Option(help: "With --folder: the language of handouts and messages, en or ko.") var language: String?
 

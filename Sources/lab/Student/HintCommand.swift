@@ -13,7 +13,7 @@ struct HintCommand: ParsableCommand {
       + "seen.")
 
   @Argument(help: "The stage, such as 1A. By default, the next unfinished one.") var stage: String?
-  @Option(help: "The week, where it is not clear from the folder.") var week: String?
+  @Option(help: "The topic, where it is not clear from the folder.") var week: String?
   @Flag(help: "Show the hints that you have already seen.") var again = false
 
   func run() throws {

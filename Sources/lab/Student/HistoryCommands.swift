@@ -102,7 +102,8 @@ struct RestoreCommand: ParsableCommand {
 /// The argument that selects a stored version.
 struct VersionArgument: ParsableArguments {
   @Argument(
-    help: "A version's number, or a stage or week for its last pass. By default, the week that you work in.")
+    help: "A version's number, or a stage or topic for its last pass. By default, the topic that you work in."
+  )
   var version: String?
 
   /// The unit's history, and the version; nil if nothing has passed there.

@@ -55,7 +55,7 @@ struct HuntCommand: ParsableCommand {
     let week = Lab.topics.suite(withStage: name)
     guard let stage = week?.stages.first(where: { $0.id == name.uppercased() }) else {
       let stages = Lab.context.startedSuites(in: course).flatMap(\.stages).map(\.id).joined(separator: ", ")
-      throw UsageError("there is no stage \"\(name)\". Your weeks have: \(stages)")
+      throw UsageError("there is no stage \"\(name)\". Your topics have: \(stages)")
     }
     let suite = try Lab.context.suite(in: course, named: week?.week)
     guard suite.exercise == nil else { throw UsageError("this does not work in an exercise") }

@@ -18,9 +18,9 @@ struct NextCommand: ParsableCommand {
       """
   )
 
-  @Argument(help: "The stage, such as 1A, or a week. By default, the stage that you are working on.")
+  @Argument(help: "The stage, such as 1A, or a topic. By default, the stage that you are working on.")
   var stage: String?
-  @Option(help: "The week, where it is not clear from the folder.") var week: String?
+  @Option(help: "The topic, where it is not clear from the folder.") var week: String?
   @Flag(help: "Show why the step's check fails, instead of the step.") var explain: Bool = false
   @Flag(help: "Check again whenever a source file changes, stage after stage.") var watch: Bool = false
   @Option(help: "The language, en or ko, if not the course's own.") var language: String?

@@ -7,10 +7,10 @@ struct ReadCommand: ParsableCommand {
 
   @Argument(
     help:
-      "A stage (1A) or its reference page (1A-reference), another page of the week (api, cap) or a page of the manual (manual lists them); notes for instructors. By default, the week's handout."
+      "A stage (1A) or its reference page (1A-reference), another page of the topic (api, cap) or a page of the manual (manual lists them); notes for instructors. By default, the topic's handout."
   )
   var stage: String?
-  @Option(help: "The week, where it is not clear from the folder.") var week: String?
+  @Option(help: "The topic, where it is not clear from the folder.") var week: String?
   @Option(help: "The language, en or ko, if not the course's own.") var language: String?
   @OptionGroup var programming: LanguageOption
 

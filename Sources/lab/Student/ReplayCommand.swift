@@ -21,7 +21,7 @@ struct ReplayCommand: ParsableCommand {
   @Argument(
     help: ArgumentHelp(
       "The failure's number, or a scenario for its latest failure. By default, the one that you "
-        + "saw last, of the latest failing run in the week that you work in."))
+        + "saw last, of the latest failing run in the topic that you work in."))
   var failure: String?
   @Flag(help: "Replay the original run instead of the shrunk one.") var whole = false
   @Flag(help: "Step through the run, event by event; ? lists the keys.") var step = false

@@ -9,16 +9,16 @@ import TerminalOutput
 
 struct StartCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "start", abstract: "Unpack a week's handout, code and tests into this folder.",
+    commandName: "start", abstract: "Unpack a topic's handout, code and tests into this folder.",
     discussion:
-      "Your files are never changed, except that .gitignore gets a line for .lab. Without a flag, the first week is in Swift, or in Python if only that is installed. Later weeks keep the programming language, so they need no flag."
+      "Your files are never changed, except that .gitignore gets a line for .lab. Without a flag, the first topic is in Swift, or in Python if only that is installed. Later topics keep the programming language, so they need no flag."
   )
 
-  @Argument(help: "The week, such as week1.") var week: String?
+  @Argument(help: "The topic, such as week1.") var week: String?
   @Option(help: "The language of handouts, hints and messages: en or ko.") var language: String?
   @Flag(help: "Write the course's updated files beside yours, and list them.") var update = false
   @Flag(
-    help: "Also write .devcontainer/, a container with lab and the week's language, for macOS and Windows.")
+    help: "Also write .devcontainer/, a container with lab and the topic's language, for macOS and Windows.")
   var devcontainer = false
   @Option(
     help: ArgumentHelp(

@@ -19,11 +19,11 @@ struct StatusCommand: ParsableCommand {
       estimate.
       """)
 
-  @Argument(help: "Show only this week's stages.") var week: String?
+  @Argument(help: "Show only this topic's stages.") var week: String?
   @Flag(help: "Print one JSON document on standard output. See: lab read status-json") var json: Bool = false
 
   func validate() throws {
-    if json, week != nil { throw ValidationError(translating: "--json has all weeks: leave the week out") }
+    if json, week != nil { throw ValidationError(translating: "--json has all topics: leave the topic out") }
   }
 
   func run() throws {

@@ -7,15 +7,15 @@ struct SubmitCommand: ParsableCommand {
     commandName: "submit", abstract: "Pack what will be graded, and show it.",
     discussion: """
       Builds your code as the grader will, and tries a seed of each stage. If it builds, this \
-      writes week1-submission.tar.gz beside the week's folder: your modules' sources and SUBMISSION.md, in which you say \
+      writes week1-submission.tar.gz beside the topic's folder: your modules' sources and SUBMISSION.md, in which you say \
       with whom and with what you worked. On a terminal, it asks for the missing answers. You hand the file in yourself, or with --send after lab join.
 
-      With the name of an assignment, as lab status shows it, the file has that name and contains every week that the \
+      With the name of an assignment, as lab status shows it, the file has that name and contains every topic that the \
       assignment has stages of. The file records that assignment, your student id if SUBMISSION.md has it, and the \
-      version of your compiler or interpreter. Without a name, --send hands in the week's next assignment.
+      version of your compiler or interpreter. Without a name, --send hands in the topic's next assignment.
       """)
 
-  @Argument(help: "The week, assignment or project. By default, the one whose folder you are in.") var week:
+  @Argument(help: "The topic, assignment or project. By default, the one whose folder you are in.") var week:
     String?
   @Option(help: ArgumentHelp("The assignment, in place of <week>.", valueName: "name")) var assignment:
     String?

@@ -19,7 +19,7 @@ struct TestCommand: ParsableCommand {
 
   @Argument(help: "Stages or scenarios, such as 1A or 1A.elect. By default, all that your course assigns.")
   var names: [String] = []
-  @Option(help: "The week or project, where it is not clear from the folder.") var week: String?
+  @Option(help: "The topic or project, where it is not clear from the folder.") var week: String?
   @Option(help: "The first seed, hexadecimal. With --seeds 1, exactly this run.") var seed: String?
   @Option(help: "How many seeds each scenario runs. Slow scenarios run fewer, unless you name them.")
   var seeds: Int?

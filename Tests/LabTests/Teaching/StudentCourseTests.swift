@@ -80,6 +80,17 @@ struct StudentCourseTests {
     #expect(try !lab("status").contains("changed"))
   }
 
+  @Test func `New installed settings name the saved file that replaces them`() throws {
+    try lab("start gossip --python")
+    try home.write(Self.raftDay, to: "course/course.yaml")
+    #expect(try !lab("status").contains("new settings"))
+    try install(Self.raftDay.replacing("week1: {due: 2090", with: "week1: {due: 2091"))
+    let status = try lab("status")
+    #expect(status.contains("still follows course.yaml") && !status.contains("2091"), "\(status)")
+    try home.shell("rm course/course.yaml")
+    #expect(try lab("status").contains("2091-03-01"))
+  }
+
   @Test func `In the folder's own settings, a missing exercise is a warning and a typing mistake an error`()
     throws
   {

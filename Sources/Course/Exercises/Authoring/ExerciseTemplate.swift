@@ -32,7 +32,7 @@ package enum ExerciseTemplate {
     func isFree(_ word: String) -> Bool { !suites.contains { $0.has(name: word) } }
     let stages = (1...name.count).map { name.prefix($0).uppercased().filter { $0 != "-" } + "A" }
     guard isFree(name), let stage = stages.first(where: { isFree($0) && $0.lowercased() != name }) else {
-      throw UsageError("\(name) is the name of a week or a stage. Choose another name")
+      throw UsageError("\(name) is the name of a topic or a stage. Choose another name")
     }
     let module = ExerciseFolder.module(of: name)
     if let language = languages.first(where: { $0.layout.reservedNames.contains(module.lowercased()) }) {

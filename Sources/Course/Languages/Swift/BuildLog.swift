@@ -60,6 +60,6 @@ struct BuildLog {
   private func explained(_ line: String) -> Text {
     guard line.contains("error: no such module ") else { return Text(verbatim: line) }
     return Text(verbatim: line)
-      + " (lab compiles the week's own module with LabKit and nothing else, as grading does)"
+      + " (lab compiles the topic's own module with LabKit and nothing else, as grading does)"
   }
 }

@@ -72,7 +72,7 @@ extension CourseSettings {
         continue
       }
       guard weeks.contains(week) else {
-        throw reader.error(line, "there is no week \"\(week)\"" + reader.suggestion(week, among: weeks))
+        throw reader.error(line, "there is no topic \"\(week)\"" + reader.suggestion(week, among: weeks))
       }
       var own = rules
       for entry in try reader.entries(of: node, line: line, among: Key.ofWeek) {

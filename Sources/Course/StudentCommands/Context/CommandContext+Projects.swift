@@ -45,10 +45,10 @@ extension CommandContext {
       guard manifests.contains(where: FileManager.default.fileExists) else { continue }
       throw UsageError(
         """
-        \(name)/ is neither a week nor a project, so lab cannot test its code. To start a project, type: lab new NAME
+        \(name)/ is neither a topic nor a project, so lab cannot test its code. To start a project, type: lab new NAME
         To test \(suite.week)/ instead, type: lab test \(suite.week)
         """)
     }
-    Screen.note("using \(suite.week)/, because the current folder is neither a week nor a project")
+    Screen.note("using \(suite.week)/, because the current folder is neither a topic nor a project")
   }
 }

@@ -77,7 +77,7 @@ package struct StartRun {
     let argument = implied == suite.week ? "" : " " + suite.week
     if let entry = agenda.next(in: suite.week), entry.hasSteps {
       return Screen.say(
-        "\nThe week's handout: lab read\(argument)\nFor your next step, type: lab next\(argument)")
+        "\nThe topic's handout: lab read\(argument)\nFor your next step, type: lab next\(argument)")
     }
     let readme = course.language.fileName("README")
     Screen.say(
@@ -93,7 +93,7 @@ package struct StartRun {
     let afterStarted = names.lastIndex(where: started.contains).flatMap { names.dropFirst($0 + 1).first }
     let recommended = (settings.hasTopics ? afterStarted : nil) ?? settings.firstUnit
     let lines: [Text] = settings.units.map { "  \($0.week)  \($0.title)" }
-    return "which week? Type: lab start \(recommended)\n" + lines.joined(by: "\n")
+    return "which topic? Type: lab start \(recommended)\n" + lines.joined(by: "\n")
   }
 
   /// Sets up what a week needs apart from its own folder.

@@ -131,7 +131,7 @@ package struct SubmitRun {
       }
     }
     if item == nil, let next = settings.nextAssignment(with: name), next.weeks.count > 1 {
-      Screen.warn("\(next.name) has stages of other weeks too. To pack all of it: lab submit \(next.name)")
+      Screen.warn("\(next.name) has stages of other topics too. To pack all of it: lab submit \(next.name)")
     }
     // Last, because it takes a while, and a deadline may be near.
     for (suite, program) in zip(suites, programs) where check && !isProject {
@@ -201,7 +201,7 @@ package struct SubmitRun {
 
   /// The assignment that was named; nil if a week is meant.
   private func chosenAssignment(_ schedule: Schedule) throws -> GradeItem? {
-    guard assignment == nil || week == nil else { throw UsageError("give either a week or --assignment") }
+    guard assignment == nil || week == nil else { throw UsageError("give either a topic or --assignment") }
     guard let word = assignment ?? week else { return nil }
     let names = schedule.assignmentsWithPoints.filter { $0.kind != .marked }.map(\.name)
     guard let item = schedule.assignment(named: word) else {
@@ -245,6 +245,6 @@ package struct SubmitRun {
     let next = [settings.nextAssignment()?.name].compactMap { $0 }.filter { !started.contains($0) }
     let choices = (next + started).map { $0 + (send ? " --send" : "") }
     let others: [Text] = choices.dropFirst().map { ", or: lab submit \($0)" }
-    throw UsageError("which week? Type: lab submit \(choices[0])" + others.joined(by: ""))
+    throw UsageError("which topic? Type: lab submit \(choices[0])" + others.joined(by: ""))
   }
 }

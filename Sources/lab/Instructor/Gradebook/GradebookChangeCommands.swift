@@ -53,7 +53,7 @@ struct GradebookSetCommand: ParsableCommand {
 
 struct GradebookExcuseCommand: ParsableCommand {
   static let configuration: CommandConfiguration = CommandConfiguration(
-    commandName: "excuse", abstract: "Excuse a student from a week or an assignment.",
+    commandName: "excuse", abstract: "Excuse a student from a topic or an assignment.",
     discussion: "The student's other work is scaled up to the full total."
   )
 
@@ -62,7 +62,7 @@ struct GradebookExcuseCommand: ParsableCommand {
 
   func run() throws {
     try arguments.decide([]) { decision, text in
-      guard text.isEmpty else { throw UsageError("give either a week or --assignment") }
+      guard text.isEmpty else { throw UsageError("give either a topic or --assignment") }
       return try undo ? decision.undo(isExcuse: true) : decision.excuse()
     }
   }

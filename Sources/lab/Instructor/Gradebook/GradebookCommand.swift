@@ -8,7 +8,7 @@ struct GradebookCommand: ParsableCommand {
       lab gradebook                        the whole class
       lab gradebook assignments            what is due when
       lab gradebook --assignment hw3       an assignment's failed scenarios
-      lab gradebook --week week1           the same for a week
+      lab gradebook --week week1           the same for a topic
       lab gradebook 1C.votes               who failed a scenario, and why
       lab gradebook STUDENT                a student's attempts and points, explained
       lab gradebook STUDENT --files FOLDER the code behind a student's grades

@@ -7,7 +7,7 @@ struct GradebookExtendCommand: ParsableCommand {
     discussion: """
       The hard stop moves with the due date. Of several extensions for an assignment, the longest applies, \
       and "none" takes them back. An extension never lowers a grade. One given as a duration moves with \
-      the class's due date. In a week with several assignments, a duration extends all of them, and a date \
+      the class's due date. In a topic with several assignments, a duration extends all of them, and a date \
       extends the last one that is due before it.
       """)
 

@@ -36,7 +36,7 @@ struct GradebookAssignCommand: ParsableCommand {
   @OptionGroup var options: GradebookOptions
   @Argument(help: "The submission's file or folder.") var file: String
   @Argument(help: "Its owners, or \"none\" to ignore it.") var students: [String]
-  @Option(help: "The week of the submission.") var week: String?
+  @Option(help: "The topic of the submission.") var week: String?
   @Option(help: ArgumentHelp("Its assignment, in place of --week.", valueName: "name")) var assignment:
     String?
   @Option(

@@ -46,7 +46,7 @@ struct GradebookOptions: ParsableArguments {
 
 /// The options that select a week or an assignment.
 struct ItemOptions: ParsableArguments {
-  @Option(help: "Only this week, such as week1.") var week: String?
+  @Option(help: "Only this topic, such as week1.") var week: String?
   @Option(help: ArgumentHelp("Only this assignment.", valueName: "name")) var assignment: String?
 
   func item(in open: OpenGradebook) throws -> GradeItem? {
@@ -60,7 +60,7 @@ struct DecisionArguments: ParsableArguments {
   @Argument(
     help: "A student. For adjust, set, excuse, unmark and extend, also: all, section:NAME or team:NAME.")
   var student: String
-  @Argument(help: "The week, such as week1, or an assignment.") var week: String?
+  @Argument(help: "The topic, such as week1, or an assignment.") var week: String?
   @Option(help: ArgumentHelp("The assignment, in place of <week>.", valueName: "name")) var assignment:
     String?
   @Option(help: "The reason, which is kept in the log. Students see it if it explains their grade.")
@@ -77,7 +77,7 @@ struct DecisionArguments: ParsableArguments {
   {
     try options.change { open in
       guard let name = assignment ?? week else {
-        throw UsageError("name the week or the assignment after the student")
+        throw UsageError("name the topic or the assignment after the student")
       }
       let item = assignment == nil ? try open.item(named: name) : try open.assignment(name)
       let students = takesGroups ? try open.students(student, in: item) : [try open.student(student)]

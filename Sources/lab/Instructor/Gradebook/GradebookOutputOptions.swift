@@ -37,7 +37,7 @@ struct GradebookPageOptions: ParsableArguments {
       valueName: "folder"))
   var interview: String?
   @Option(help: "With --feedback or --interview: the language of the pages, en or ko.") var language: String?
-  @Option(help: ArgumentHelp("Write a week's submissions for JPlag to compare.", valueName: "folder"))
+  @Option(help: ArgumentHelp("Write a topic's submissions for JPlag to compare.", valueName: "folder"))
   var jplag: String?
   @Option(
     help: ArgumentHelp(
@@ -49,7 +49,7 @@ struct GradebookPageOptions: ParsableArguments {
 struct AutograderOptions: ParsableArguments {
   @Option(
     help: ArgumentHelp(
-      "Write a week's autograder for Gradescope. Zip the folder's contents and upload the zip file.",
+      "Write a topic's autograder for Gradescope. Zip the folder's contents and upload the zip file.",
       valueName: "folder"))
   var gradescopeAutograder: String?
   @Option(

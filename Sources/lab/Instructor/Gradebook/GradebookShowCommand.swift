@@ -17,7 +17,7 @@ import TerminalOutput
 struct GradebookShowCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "show",
-    abstract: "Show the class, a week, an assignment, a scenario or a student; write exports and pages."
+    abstract: "Show the class, a topic, an assignment, a scenario or a student; write exports and pages."
   )
 
   @OptionGroup var options: GradebookOptions
@@ -125,7 +125,7 @@ struct GradebookAssignmentsCommand: ParsableCommand {
   static let configuration: CommandConfiguration = CommandConfiguration(
     commandName: "assignments", abstract: "List the assignments, with their due dates, points and stages.",
     discussion:
-      "Stages that are in no assignment of course.yaml have one per week and deadline. See: lab read assignments"
+      "Stages that are in no assignment of course.yaml have one per topic and deadline. See: lab read assignments"
   )
 
   @OptionGroup var options: GradebookOptions

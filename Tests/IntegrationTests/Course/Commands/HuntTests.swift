@@ -26,7 +26,7 @@ import Weeks
       try course.shell(#"sed -i 's/$/\r/; 1s/^/\xef\xbb\xbf/' src/cafe/client.py src/cafe/server.py"#).status
         == 0)
     #expect(try lab("hunt 0A", in: course.folder, status: 64).contains("First pass: lab test 0A"))
-    #expect(try lab("hunt 0Z", in: course.folder, status: 64).contains("Your weeks have: 0A"))
+    #expect(try lab("hunt 0Z", in: course.folder, status: 64).contains("Your topics have: 0A"))
     _ = try lab("test 0A", in: course.folder)
     let (own, before) = try (SourceFiles.digest(in: course.week), status(in: course.folder))
 
