@@ -67,7 +67,7 @@ enum SampleClass {
           seedsRun: 5,
           seedsFailed: 0, failingSeed: points > 0 ? nil : failingSeed,
           message: points > 0
-            ? nil : "One vote a term: n2 voted for n1 in term 1, then for n3 <script> (Raft, 5.2)",
+            ? nil : "One vote per term: n2 voted for n1 in term 1, then for n3 <script> (Raft, 5.2)",
           requirementID: points > 0 ? nil : "one-vote-per-term",
           virtualMilliseconds: 0, wallMilliseconds: 0), attempt: open)
     }
