@@ -32,7 +32,7 @@ struct GuideTests {
 
   @Test func `README's commands for a student print what it shows`() throws {
     let course = try Scratch.folder()
-    let steps = try ConsoleStep.all(under: "For a student", in: "README.md")
+    let steps = try ConsoleStep.all(under: "For a student in a class", in: "README.md")
     #expect(steps.contains { !$0.lines.isEmpty })
     for step in steps {
       let result = try InstalledLab.shell(step.command, with: InstalledLab.student(), in: course)

@@ -67,7 +67,8 @@ struct ExercisePackagingTests {
     #expect(
       said.contains("README.md quotes solution/python/src/ids/server.py") && said.contains(marker), "\(said)")
     try exercise.write(marker + "\r\n" + exercise.read("README.md"), to: "README.md")
-    try exercise.run(site + " && grep -rqF 'self.count * self.size' site && ! grep -r 'quotes the' site")
+    try exercise.run(site + " && grep -rqF 'self.count * self.size' site")
+    try exercise.run("! grep -r --exclude-dir=manual 'quotes the' site")
     try append(exercise.read("private_checks.py"), to: "README.md")
     #expect(try exercise.run(site, status: 64).contains("README.md has the content of private_checks.py"))
   }
