@@ -55,8 +55,9 @@ download() {
     python3 -B -c "
 import pathlib
 from lab_server import classroom, programs
-programs.install_packages()
-programs.install_jupyter(pathlib.Path(), classroom.Classroom(\"\", \"en\", {}, {}))"'
+empty = classroom.Classroom(\"\", \"en\", {}, {})
+programs.install_packages(empty)
+programs.install_jupyter(pathlib.Path(), empty)"'
 }
 
 if [ $$ != 1 ]; then
