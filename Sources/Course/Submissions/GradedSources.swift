@@ -99,9 +99,9 @@ public struct DroppedFile: Sendable, Equatable {
       case .manifest: "the course's own package manifest is used"
       case .tests: "your own tests are not graded"
       case .entryPoint: "the course's own program is used"
-      case .otherTarget: "not in a module of the week"
+      case .otherTarget: "not in a module of the topic"
       case .notSource: "not source code"
-      case .outsideWeek: "not in the week's folder"
+      case .outsideWeek: "not in the topic's folder"
       case .notRegular(let kind): kind.words
       }
     }

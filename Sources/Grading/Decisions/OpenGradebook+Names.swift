@@ -21,7 +21,7 @@ extension OpenGradebook {
     let names = schedule.assignments.filter { $0.weeks.contains(word.lowercased()) }.map(\.name)
     guard names.isEmpty else {
       throw UsageError(
-        "\(word) is a week. Use --week \(word), or name one of its assignments: \(names.joined(separator: ", "))"
+        "\(word) is a topic. Use --week \(word), or name one of its assignments: \(names.joined(separator: ", "))"
       )
     }
     let all = schedule.assignments.map(\.name)

@@ -35,7 +35,7 @@ extension OpenGradebook {
     }
     guard found.count == 1 || item != nil else {
       throw UsageError(
-        "several weeks have a pending regrade: add --week \(found.map(\.week).joined(separator: " or "))"
+        "several topics have a pending regrade: add --week \(found.map(\.week).joined(separator: " or "))"
           + (schedule.isByAssignment ? ", or --assignment NAME" : ""))
     }
     return found

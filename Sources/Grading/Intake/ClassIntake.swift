@@ -352,7 +352,7 @@ public struct ClassIntake {
     if candidates.isEmpty, file.name.platform == nil, case .failure(let refusal) = open(file),
       refusal.isMissingSources
     {
-      return skip(file, "it matches no student and has none of the week's code")
+      return skip(file, "it matches no student and has none of the topic's code")
     }
     let students = candidates.map(\.id).filter { !removed.contains($0) }
     holds.append(

@@ -41,7 +41,7 @@ public struct GradingTerms: Sendable {
     settings: String
   ) throws {
     guard let week = course.first(where: { $0.week == parameters.week }) else {
-      throw LabError("this lab has no week \(parameters.week)")
+      throw LabError("this lab has no topic \(parameters.week)")
     }
     suite = scenarios.added(to: week)
     self.key = key

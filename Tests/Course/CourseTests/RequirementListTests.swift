@@ -5,6 +5,7 @@ import Languages
 import SharedRecords
 import TestSupport
 import Testing
+import WeekDiagrams
 import Weeks
 
 @Suite("The requirements behind the verdicts")
@@ -55,6 +56,21 @@ struct RequirementListTests {
     let titles = Suites.week1.requirements.cited(by: shared?.requirementID).map(\.title.english)
     #expect(titles == ["No progress: no leader", "No progress: no leader"])
     #expect(try OldFailure(message: "One vote a term: n1 voted twice", week: "week2") == nil)
+  }
+
+  @Test(arguments: [
+    ("week1", "No progress: no leader", "no-progress-no-leader"),
+    ("week2", "The answer fits the request", "answer-fits-request"),
+    ("week3", "No progress: a request is never answered", "no-progress-a-request-is-never-answered"),
+    ("week4", "The answer fits the request", "answer-fits-request"),
+    ("byzantine", "A client accepts only a correct result", "a-client-accepts-only-a-correct-result"),
+  ])
+  func `A title that several requirements share keeps its property id`(
+    week: String, title: String, id: String
+  )
+    throws
+  {
+    #expect(try #require(Suites.all.first { $0.week == week }).propertyID(titled: title) == id)
   }
 
   @Test func `Every id in the table of old properties is a requirement`() throws {

@@ -28,7 +28,7 @@ extension CourseSettings {
       let available = week.programmingLanguages.joined(separator: ", ")
       let advice =
         own == nil
-        ? "Move the key into the weeks that it is for, under \"weeks:\"" : "Write: \(key): [\(available)]"
+        ? "Move the key into the topics that it is for, under \"weeks:\"" : "Write: \(key): [\(available)]"
       throw reader.error(
         (own ?? document?[key])?.mark?.line,
         "\"\(key)\" leaves no language for \(week.week), which is available only in \(available). \(advice)")

@@ -29,7 +29,7 @@ extension SettingsReader {
           skipped.append(name)
           continue
         }
-        throw error(line, "this week has no stage \"\(name)\". It has: \(known.joined(separator: ", "))")
+        throw error(line, "this topic has no stage \"\(name)\". It has: \(known.joined(separator: ", "))")
       }
       guard stages[id] == nil else { throw error(line, "\"\(id)\" appears twice") }
       if let value = node.scalar?.string, Int(value) != nil {

@@ -111,7 +111,8 @@ package struct SettingsReader {
           key != .required
         {
           let place =
-            CourseSettings.Key.ofWeek.contains(key) ? "at the top level, or under a week" : "at the top level"
+            CourseSettings.Key.ofWeek.contains(key)
+            ? "at the top level, or under a topic" : "at the top level"
           throw error(line, "\"\(name)\" cannot differ between assignments. Set it \(place)")
         }
         if let key = CourseSettings.Key(rawValue: name),
@@ -120,10 +121,10 @@ package struct SettingsReader {
           throw error(line, "\"\(name)\" applies to the whole course, so it belongs at the top level")
         }
         if ["points", "required"].contains(name) {
-          throw error(line, "\"\(name)\" belongs in a stage, under a week's \"stages:\"")
+          throw error(line, "\"\(name)\" belongs in a stage, under a topic's \"stages:\"")
         }
         if let key = CourseSettings.Key(rawValue: name), CourseSettings.Key.ofWeekAlone.contains(key) {
-          throw error(line, "\"\(name)\" belongs in a week, under \"weeks:\"")
+          throw error(line, "\"\(name)\" belongs in a topic, under \"weeks:\"")
         }
         let place =
           CourseSettings.Key(rawValue: name) == nil

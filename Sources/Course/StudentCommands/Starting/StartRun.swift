@@ -43,9 +43,8 @@ package struct StartRun {
       for line in try Course.start(project, in: course.folder, language: language) { Screen.say(line) }
       return
     }
-    let (named, destination) = try (
-      context.topics.suite(week), Course.destination(from: context.currentFolder)
-    )
+    let named = try context.topics.suite(week)
+    let destination = try Course.destination(from: context.currentFolder)
     try named.requireRunnable()
     let wanted = try programming.applied(to: named, startingIn: destination, context)
     let isNew = destination.programmingLanguage(of: wanted) == nil

@@ -56,12 +56,12 @@ public struct SubmissionForm: Sendable, Equatable {
       case (.team, .english):
         "The student ids of your team, separated by commas. Leave it empty if you worked alone."
       case (.team, .korean): "팀원의 학번을 쉼표로 구분해 적습니다. 혼자 했으면 비워 둡니다."
-      case (.hours, .english): "How many hours did this week take you?"
+      case (.hours, .english): "How many hours did this topic take you?"
       case (.difficulties, .english):
         "Where did you lose most time? It makes the course better, and costs no points."
       case (.collaborators, .korean): "풀이를 누구와 의논했나요? 없으면 \"없음\"이라고 적습니다."
       case (.tools, .korean): "AI 도구, 웹사이트, 책, 다른 사람의 코드를 어디에 썼나요? 없으면 \"없음\"이라고 적습니다."
-      case (.hours, .korean): "이번 주 과제에 몇 시간이 걸렸나요?"
+      case (.hours, .korean): "이 주제에 몇 시간이 걸렸나요?"
       case (.difficulties, .korean): "어디에서 시간을 가장 많이 썼나요? 점수와는 상관없고, 수업을 고치는 데 씁니다."
       }
     }

@@ -83,20 +83,20 @@ public enum SubmissionRefusal: Error, Sendable, Equatable, TextConvertible {
     case .noSources(let expected, let archive):
       "has no source file in \(Self.either(expected)). "
         + (archive.map { "It contains the archive \($0). Submit that archive directly" }
-          ?? "Submit the week's folder, or the archive that lab submit creates")
+          ?? "Submit the topic's folder, or the archive that lab submit creates")
     case .severalCopies(let folders):
       """
-      holds the week \(folders.count) times: \(folders.joined(separator: ", ")). Keep only the copy to \
+      holds the topic \(folders.count) times: \(folders.joined(separator: ", ")). Keep only the copy to \
       be graded
       """
     case .severalLanguages(let folders):
       "has work in more than one programming language: \(folders.joined(separator: ", ")). Keep only the folder to be graded"
     case .excludedLanguage(let language, let folder, let accepted):
-      "has \(language) code in \(folder), but the course accepts only \(Self.either(accepted)) for this week"
+      "has \(language) code in \(folder), but the course accepts only \(Self.either(accepted)) for this topic"
     case .otherLanguage(let script):
       "runs with its own command, in \(script). That is only for practice: the grader never runs a student's commands, and builds only Swift, Python and Go"
     case .entryPoints(let places):
-      "defines a program entry point, which is not allowed in the week's modules:\n"
+      "defines a program entry point, which is not allowed in the topic's modules:\n"
         + places.map { place -> Text in "  \(place)" }.joined(by: "\n")
     case .otherWeek(let week, let expected): "is a submission for \(week), not for \(expected)"
     case .tooManyArchives(let most):

@@ -23,9 +23,8 @@ struct GradebookRejudgingCommand: ParsableCommand {
       return try open.preview(open.pendingRejudgings(of: item), of: item)
     }
     try options.change { open in
-      let (rejudgings, reason) = (
-        try open.pendingRejudgings(of: selection.item(in: open)), try GradebookReason.needed(reason)
-      )
+      let rejudgings = try open.pendingRejudgings(of: selection.item(in: open))
+      let reason = try GradebookReason.needed(reason)
       for rejudging in rejudgings {
         if apply {
           try open.gradebook.apply(rejudging, reason: reason)
