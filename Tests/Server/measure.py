@@ -10,7 +10,7 @@ import subprocess
 import time
 from pathlib import Path
 
-from lab_server import layout
+from lab_server import homes, layout
 from lab_server.classroom import Classroom
 from lab_server.options import Options
 from lab_server.sandbox import Sandbox
@@ -78,6 +78,8 @@ def main() -> None:
     print(f"lab serve: {memory('--full', 'lab serve'):.0f} MB")
     print(f"idle, no browser: {memory('--uid', ','.join(names)) / len(names):.0f} MB")
     for name, language in zip(names, FILES, strict=False):
+        # Each command in the machine has its own mounts, so it does not see those of setup.
+        homes.mount(name)
         measure_language(Sandbox(pwd.getpwnam(name), classroom, Options.read()), language)
 
 
