@@ -17,7 +17,7 @@ from lab_server.sandbox import Sandbox
 
 RUNS = 5
 # Each language's file with the elections.
-FILES = {"python": "src/raft/node.py", "swift": "Sources/Raft/Raft+Election.swift"}
+FILES = {"python": "src/raft/node.py", "swift": "Sources/Raft/Raft.swift"}
 # Two votes win an election.
 BUG = "s/>= \\(self.\\)\\?majority/>= 2/"
 COMMENTS = {"python": "#", "swift": "//"}
