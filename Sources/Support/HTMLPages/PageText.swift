@@ -56,20 +56,34 @@ package enum PageText {
   ///
   /// No `<` is left in it, so that no text can end the element or open a comment; outside texts JSON has none.
   package static func data(json: Data) throws -> String {
-    let document = withVisibleTexts(try JSONSerialization.jsonObject(with: json))
-    let encoded = try JSONSerialization.data(
-      withJSONObject: document, options: [.sortedKeys, .withoutEscapingSlashes])
-    // As bytes, because a combining mark would hide the "<" before it from a search for characters.
-    return String(decoding: encoded.replacing("<".utf8, with: "\\u003c".utf8), as: UTF8.self)
+    // Parsing and writing the whole document takes about a second per megabyte, so only some literals are decoded.
+    let decoder = JSONDecoder()
+    let encoder = JSONEncoder(texts: .localized)
+    var rest = ArraySlice(json)
+    var result: [UInt8] = []
+    while let literal = firstStringLiteral(in: rest) {
+      result += rest[..<literal.startIndex]
+      rest = rest[literal.endIndex...]
+      if literal.count <= longestText, literal.allSatisfy(\.isPlainInPage) {
+        result += literal
+        continue
+      }
+      let text = visible(try decoder.decode(String.self, from: Data(literal)))
+      // As bytes, because a combining mark would hide the "<" before it from a search for characters.
+      let pieces = try Array(encoder.encode(text)).split(
+        separator: UInt8(ascii: "<"), omittingEmptySubsequences: false)
+      result += pieces.joined(separator: "\\u003c".utf8)
+    }
+    return String(decoding: result + rest, as: UTF8.self)
   }
 
-  private static func withVisibleTexts(_ value: Any) -> Any {
-    switch value {
-    case let text as String: visible(text)
-    case let list as [Any]: list.map(withVisibleTexts)
-    case let object as [String: Any]: Dictionary(object.map { (visible($0), withVisibleTexts($1)) }) { $1 }
-    default: value
-    }
+  /// The first string of a JSON document, with its quotes.
+  private static func firstStringLiteral(in json: ArraySlice<UInt8>) -> ArraySlice<UInt8>? {
+    let quote = UInt8(ascii: "\"")
+    guard let start = json.firstIndex(of: quote) else { return nil }
+    var end = start + 1
+    while end < json.endIndex, json[end] != quote { end += json[end] == UInt8(ascii: "\\") ? 2 : 1 }
+    return json[start...].prefix(end + 1 - start)
   }
 
   private static func cutMarker(for count: Int) -> String {
@@ -77,6 +91,13 @@ package enum PageText {
   }
 
   private static func name(of value: UInt32) -> String { "\\u{" + String(value, radix: 16) + "}" }
+}
+
+extension UInt8 {
+  /// Printable ASCII that begins neither a tag nor an escape.
+  fileprivate var isPlainInPage: Bool {
+    (0x20...0x7E).contains(self) && self != UInt8(ascii: "<") && self != UInt8(ascii: "\\")
+  }
 }
 
 extension Unicode.Scalar {
