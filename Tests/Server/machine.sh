@@ -3,6 +3,7 @@
 # FOLDER/root has the downloads, about 1 GB, and is kept for the next run. Everything else happens in an overlay of it,
 # in mount, network and process namespaces that end with the script. So no account, port or process is left on this machine.
 # The machine has no Swift. With WITH_SWIFT=1 in the environment it has Debian's, in FOLDER/swift-root, about 4 GB.
+# With WITH_GO=1 it has Debian's Go, in FOLDER/go-root.
 # shellcheck shell=bash
 here=$(cd "$(dirname "$0")" && pwd)
 repository=$(realpath "$here/../..")
@@ -12,7 +13,7 @@ repository=$(realpath "$here/../..")
 [ $# = 1 ] || fail "usage: $0 FOLDER"
 [ "$(id -u)" = 0 ] || fail "run this as root"
 folder=$(realpath -m -- "$1")
-root=$folder/${WITH_SWIFT:+swift-}${WITH_SYSTEMD:+systemd-}root
+root=$folder/${WITH_SWIFT:+swift-}${WITH_GO:+go-}${WITH_SYSTEMD:+systemd-}root
 lab=$repository/.build/release/lab
 [ -x "$lab" ] || fail "build lab first: swift build -c release"
 
@@ -48,6 +49,7 @@ download() {
   cp -R "$repository/Labs/Server" "$root/root"
   [ -x "$root/usr/bin/caddy" ] || add_packages caddy
   [ -z "${WITH_SWIFT:-}" ] || [ -L "$root/usr/bin/swiftc" ] || add_packages swiftlang libc6-dev
+  [ -z "${WITH_GO:-}" ] || [ -L "$root/usr/bin/go" ] || add_packages golang-go
   [ -z "${WITH_SYSTEMD:-}" ] || [ -x "$root/usr/bin/qemu-system-x86_64" ] ||
     add_packages systemd-sysv dbus apparmor iproute2 linux-image-cloud-amd64 qemu-system-x86
   run_in "$root" PIP_CERT=/root/certificates.crt bash -ec '

@@ -9,7 +9,7 @@ PROGRAMS = Path("/opt/lab-server")
 VENV = PROGRAMS / "venv"
 LAB = PROGRAMS / "lab"
 SCRIPTS = PROGRAMS / "scripts"
-LABKIT_CACHE = PROGRAMS / "cache"
+SHARED_CACHE = PROGRAMS / "cache"
 CADDYFILE = PROGRAMS / "Caddyfile"
 
 # Join codes and the hub's database, which only root can read.

@@ -14,6 +14,8 @@ from .sandbox import Sandbox, visible_folders
 ACCOUNT = "lab-trial"
 # The gradebook with its codes and settings, and the solutions in a checkout or an installed lab.
 SECRETS = ["*/gradebook.sqlite", "*/join-codes.csv", "*/Solutions/week1-raft", "*/lab-instructor"]
+# In ~/.cache: the LabKit that another Swift version compiles, and Go's standard library.
+COMPILED_LIBRARIES = ["lab/LabKit-*", "go-build"]
 # What a browser loads from a participant's server, each with a text that it must contain.
 EDITOR_PATHS = {
     "lab": "lab-workplace",
@@ -33,7 +35,8 @@ def try_machine(classroom: Classroom, options: Options) -> None:
             " and nftables, which a container may forbid:",
         )
         _require_hidden_secrets(sandbox)
-        _run_demo(sandbox)
+        _try_lab(sandbox)
+        _share_compiled_libraries()
 
 
 def try_editor(options: Options) -> None:
@@ -88,15 +91,24 @@ def _require_hidden_secrets(sandbox: Sandbox) -> None:
         )
 
 
-def _run_demo(sandbox: Sandbox) -> None:
-    """Also keeps the LabKit that another Swift version compiles, which takes a minute per user."""
+def _try_lab(sandbox: Sandbox) -> None:
     language = "--swift" if sandbox.options.swift else "--python"
     print("Trying lab as a participant")
     run(*sandbox.command(*sandbox.start_course()), failure="cannot start a course folder:")
     run(*sandbox.command("lab", "demo", language), failure="lab demo fails for a participant:")
-    compiled = list((layout.HOMES / ACCOUNT).glob(".cache/lab/LabKit-*"))
-    shutil.rmtree(layout.LABKIT_CACHE, ignore_errors=True)
-    layout.LABKIT_CACHE.mkdir()
-    for folder in compiled:
-        shutil.copytree(folder, layout.LABKIT_CACHE / folder.name)
-    run("chmod", "-R", "a+rX", layout.LABKIT_CACHE, failure="cannot share LabKit:")
+    go_weeks = [name for name, written_in in sandbox.classroom.weeks.items() if written_in == "go"]
+    if go_weeks:
+        # Go has no demo. Exit code 1 means that the starter was built and a test failed.
+        test = ["sh", "-c", 'cd "course/$1" && { lab test || [ $? = 1 ]; }', "sh", go_weeks[0]]
+        run(*sandbox.command(*test), failure="a participant cannot build Go:")
+
+
+def _share_compiled_libraries() -> None:
+    """Keeps what the trial has compiled, which would take each participant up to a minute."""
+    own = layout.HOMES / ACCOUNT / ".cache"
+    shutil.rmtree(layout.SHARED_CACHE, ignore_errors=True)
+    layout.SHARED_CACHE.mkdir()
+    for pattern in COMPILED_LIBRARIES:
+        for folder in own.glob(pattern):
+            shutil.copytree(folder, layout.SHARED_CACHE / folder.relative_to(own))
+    run("chmod", "-R", "a+rX", layout.SHARED_CACHE, failure="cannot share the compiled libraries:")
