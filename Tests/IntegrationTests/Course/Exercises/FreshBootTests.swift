@@ -46,8 +46,10 @@ struct FreshBootTests {
     #expect(
       try exercise.run(test + " --apart --seeds 3", status: 1).contains(/No two replies.*--seeds 1 --apart/))
     #expect(try exercise.run("cd try && lab replay", status: 1).contains("still fails"))
-    // With this many crashes, every seed restarts a node that has issued an id.
-    try exercise.replace("points=6", with: "points=6, rounds=60")
+    // The check draws its own seed. Two restarts that are each followed by a reply repeat an id in every seed.
+    let call = "run.call(node, NextId(), within_ms=1000)"
+    let callAfterRestart = "run.crash(node); run.restart(node); " + call
+    try exercise.replace(call, with: callAfterRestart + "; " + callAfterRestart)
     #expect(
       try exercise.run("cd try && lab submit ids --check", status: 1).contains(
         "but not as the grader runs it"))
