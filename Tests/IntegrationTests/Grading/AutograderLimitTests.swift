@@ -49,8 +49,9 @@ struct AutograderLimitTests {
     #expect(results.score == 115)
   }
 
-  /// Only the stages after 0A place orders. With a timeout of one minute, the autograder stops after 15 s.
-  @Test(arguments: [(1, "usleep(1_000_000)"), (10, "kill(getpid(), SIGKILL)")])
+  /// Only the stages after 0A place orders. With a timeout of two minutes, the autograder stops after 75 s,
+  /// which leaves a slow and busy machine enough time for 0A.
+  @Test(arguments: [(2, "usleep(1_000_000)"), (10, "kill(getpid(), SIGKILL)")])
   func `Before time or memory runs out, the finished scenarios are reported`(minutes: Int, code: String)
     throws
   {
